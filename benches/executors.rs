@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use msf_smt::generator::{Generator, Swarm};
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::time;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::fragments::shared_fragment;

@@ -147,7 +147,7 @@ fn storm_and_print(bencher: Bencher) {
 
             for _ in 0..INSTANCES {
                 let is_incremental = chance(&mut rng, 0.5);
-                let script = pools.instance(bounds, is_incremental, &mut rng).compacted();
+                let script = pools.script(bounds, is_incremental, &mut rng).compacted();
 
                 let mut evaluator = Evaluator::with_limits(&script, &assignment, Limits::SMALL);
                 let holds = |term| evaluator.value(term).is_ok_and(|value| value.is_bool(true));

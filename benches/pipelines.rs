@@ -25,7 +25,7 @@ use std::time::{Duration, Instant};
 use installed::{built, fragment, map_folder, random_scripts, solver};
 use median::median;
 use msf_smt::smtlib::canonical::canonical_hash;
-use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use msf_solvers::evaluate::evaluation::{BredScript, Origin, ScriptId};
 use msf_solvers::evaluate::{Evaluate, Evaluator, Fusion, Instrumented, Observe, evaluate_batch};
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::trace::{TraceLines, similarity};
@@ -88,11 +88,11 @@ fn pool() -> rayon::ThreadPool {
 }
 
 /// Evaluations per second.
-fn rate(evaluate: &dyn Evaluate, individuals: &[Arc<Individual>], pool: &rayon::ThreadPool) -> f64 {
+fn rate(evaluate: &dyn Evaluate, scripts: &[Arc<BredScript>], pool: &rayon::ThreadPool) -> f64 {
     let start = Instant::now();
-    evaluate_batch(evaluate, individuals, pool, &Interrupt::new(), &mut |_| {})
+    evaluate_batch(evaluate, scripts, pool, &Interrupt::new(), &mut |_| {})
         .expect("the solvers run");
-    individuals.len() as f64 / start.elapsed().as_secs_f64()
+    scripts.len() as f64 / start.elapsed().as_secs_f64()
 }
 
 fn fast_formulas() {
@@ -104,16 +104,16 @@ fn fast_formulas() {
     };
     // What is not fast need not run long to show it.
     let trial = Evaluator { limit: Duration::from_millis(200), ..timing.clone() };
-    let mut individuals: Vec<Arc<Individual>> = Vec::new();
+    let mut scripts: Vec<Arc<BredScript>> = Vec::new();
     for script in random_scripts(&ours.target, &ours.reference) {
         let timed = trial.observe_script(&script, &Interrupt::new()).expect("the solvers run");
         let fast = [&timed.target, &timed.reference]
             .iter()
             .all(|timed| timed.answer.is_solved() && timed.cpu_seconds < FAST_SECONDS);
         if fast {
-            let slot = individuals.len() as u32;
-            individuals.push(Arc::new(Individual {
-                id: IndividualId(slot),
+            let slot = scripts.len() as u32;
+            scripts.push(Arc::new(BredScript {
+                id: ScriptId(slot),
                 generation: 0,
                 slot,
                 fingerprint: canonical_hash(&script),
@@ -123,7 +123,7 @@ fn fast_formulas() {
                 parents: Vec::new(),
             }));
         }
-        if individuals.len() == FAST.0 {
+        if scripts.len() == FAST.0 {
             break;
         }
     }
@@ -131,11 +131,11 @@ fn fast_formulas() {
     let naive = naive(limit, &instrumented, folder.path());
     let pool = pool();
     let (mut of_ours, mut of_solvers, mut of_naive) = (Vec::new(), Vec::new(), Vec::new());
-    rate(&ours, &individuals, &pool); // the first run of a build also tells where its counters are
+    rate(&ours, &scripts, &pool); // the first run of a build also tells where its counters are
     for _ in 0..ROUNDS {
-        of_solvers.push(rate(&timing, &individuals, &pool));
-        of_ours.push(rate(&ours, &individuals, &pool));
-        of_naive.push(rate(&naive, &individuals[..FAST.1], &pool));
+        of_solvers.push(rate(&timing, &scripts, &pool));
+        of_ours.push(rate(&ours, &scripts, &pool));
+        of_naive.push(rate(&naive, &scripts[..FAST.1], &pool));
     }
     let [of_ours, of_solvers, of_naive] = [of_ours, of_solvers, of_naive].map(median);
     println!(

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the tests need and runs them. Solvers and tools stay in the user's cache folder.
 #
-#   scripts/test.sh --quick   the tests that need no solver: unit tests, tests/engine/campaign/ and tests/integration/solver_free/
+#   scripts/test.sh --quick   the tests that need no solver: unit tests, tests/engine/runs/ and tests/integration/solver_free/
 #   scripts/test.sh           those, then the tests on real solvers, the examples, and seeded runs of the fuzz targets
 #   scripts/test.sh --whole   all tests, with the long ones and with every case of each sweep (scripts/checks/long-checks.sh)
 #

@@ -16,7 +16,7 @@ use crate::defects::oracle::optima::read_optima;
 use crate::defects::oracle::refusal::name_command;
 use crate::defects::store::Store;
 use crate::defects::store::views::List;
-use crate::experiments::{Campaigns, Coverages, Hunts, Plan, Spec};
+use crate::experiments::{Coverages, Hunts, Plan, Searches, Spec};
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::CheckpointRecord;
 use crate::fuzzing::record::{ObservationLog, read_lines, read_members, read_summary};
@@ -128,8 +128,8 @@ fn configure_first_tasks(plan: &Plan) {
     let kind: &dyn Any = &*plan.kind;
 
     for task in plan.tasks().take(20) {
-        if let Some(campaigns) = kind.downcast_ref::<Campaigns>() {
-            campaigns.config(task.arm, plan.seed_of(task.repeat)).expect(CHECKED);
+        if let Some(searches) = kind.downcast_ref::<Searches>() {
+            searches.config(task.arm, plan.seed_of(task.repeat)).expect(CHECKED);
         } else if let Some(hunts) = kind.downcast_ref::<Hunts>() {
             hunts.config_of(task.arm).expect(CHECKED);
         } else if let Some(coverages) = kind.downcast_ref::<Coverages>() {

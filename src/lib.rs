@@ -33,8 +33,8 @@ mod engine_tests;
 #[doc(inline)]
 pub use {
     commands::api::{Defect, Fuzzer, Outcome, Reducer, Triager, find_solver, solve},
-    fuzzing::campaign::{Feedback, Sample},
     fuzzing::record::format::Summary,
+    fuzzing::run::{Feedback, Sample},
     fuzzing::search::Measured,
     msf_smt::generator::Generator,
     msf_smt::operator::Context as MutationContext,

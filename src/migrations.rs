@@ -16,5 +16,5 @@ mod store;
 
 pub(crate) use config::{config_of_run, read_config, read_options};
 pub(crate) use experiment::{is_planted_without_plan, read_experiment, released_plan};
-pub(crate) use run::{replay, run_campaign, upgrade_checkpoint};
+pub(crate) use run::{replay, run_with_candidates, upgrade_checkpoint};
 pub(crate) use store::{complete_store, read_list, read_store};

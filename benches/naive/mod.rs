@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use msf_smt::smtlib::script::Script;
 use msf_solvers::coverage::{CoverageMap, LineCounts, LineSlot};
-use msf_solvers::evaluate::individual::{Individual, Observation};
+use msf_solvers::evaluate::evaluation::{BredScript, Observation};
 use msf_solvers::evaluate::written::text_for;
 use msf_solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Fusion, Observe};
 use msf_solvers::solver::installed::{RunOptions, Solver};
@@ -128,10 +128,10 @@ impl Naive {
 impl Evaluate for Naive {
     fn observe(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         interrupt: &Interrupt,
     ) -> Result<Observation, EvaluateError> {
-        let script = &individual.script;
+        let script = &bred.script;
         let mut observation = self.timing.observe_script(script, interrupt)?;
         if !observation.target.answer.is_refusal() {
             let number = self.next.fetch_add(1, Ordering::Relaxed);

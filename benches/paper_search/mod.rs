@@ -15,7 +15,7 @@ use msf_smt::operator::offspring::{Variation, offspring};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
+use msf_solvers::evaluate::evaluation::{BredScript, Evaluated, Origin, ScriptId};
 use msf_solvers::evaluate::{Evaluate, EvaluateError, evaluate_batch};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
@@ -85,14 +85,14 @@ impl Search<'_> {
         let mut similarities = Similarities::new();
 
         loop {
-            let individuals = self.breed(&population, totals.generations, &seen);
-            seen.extend(individuals.iter().map(|individual| individual.fingerprint));
+            let scripts = self.breed(&population, totals.generations, &seen);
+            seen.extend(scripts.iter().map(|bred| bred.fingerprint));
 
             let mut keep = |evaluated: Evaluated| {
                 totals.count(&evaluated);
                 population.extend(evaluated.valid.then_some(evaluated));
             };
-            match evaluate_batch(self.evaluate, &individuals, self.pool, interrupt, &mut keep) {
+            match evaluate_batch(self.evaluate, &scripts, self.pool, interrupt, &mut keep) {
                 Ok(()) | Err(EvaluateError::Interrupted) if interrupt.is_set() => return totals,
                 evaluated => evaluated.expect("the solvers run"),
             }
@@ -108,7 +108,7 @@ impl Search<'_> {
         population: &[Evaluated],
         generation: u32,
         seen: &BTreeSet<u128>,
-    ) -> Vec<Arc<Individual>> {
+    ) -> Vec<Arc<BredScript>> {
         let generator = StringGenerator::new(Parameters::default(), self.fragment);
         let context = Context { fragment: self.fragment, grammar: &generator };
         let variation = Variation {
@@ -118,15 +118,15 @@ impl Search<'_> {
             fresh: &generator,
         };
 
-        let parents: Vec<&Script> = population.iter().map(|it| &it.individual.script).collect();
+        let parents: Vec<&Script> = population.iter().map(|it| &it.bred.script).collect();
         let is_seen = |fingerprint| seen.contains(&fingerprint);
         let children = offspring(&parents, &variation, SEED, generation, &context, &is_seen);
         let fresh = (parents.len()..POPULATION)
             .map(|slot| generator.generate(&mut rng_for(SEED, generation, slot as u32)));
 
         let scripts = children.into_iter().map(|child| child.script).chain(fresh);
-        let individual = |(script, slot)| Individual {
-            id: IndividualId(generation * POPULATION as u32 + slot),
+        let bred = |(script, slot)| BredScript {
+            id: ScriptId(generation * POPULATION as u32 + slot),
             generation,
             slot,
             fingerprint: canonical_hash(&script),
@@ -135,7 +135,7 @@ impl Search<'_> {
             operator: String::new(),
             parents: Vec::new(),
         };
-        scripts.zip(0..).map(individual).map(Arc::new).collect()
+        scripts.zip(0..).map(bred).map(Arc::new).collect()
     }
 
     /// NSGA-II's survivors: front after front, and in each the least similar first.
@@ -190,7 +190,7 @@ impl Search<'_> {
 }
 
 fn number(evaluated: &Evaluated) -> u32 {
-    evaluated.individual.id.0
+    evaluated.bred.id.0
 }
 
 /// Slowness, coverage and simplicity; more is better.

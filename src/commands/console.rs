@@ -1,4 +1,4 @@
-//! What a user sees while a campaign, a hunt or a reduction runs: a live status on a terminal,
+//! What a user sees while a search, a hunt or a reduction runs: a live status on a terminal,
 //! plain lines elsewhere. The only module that draws. Everything goes to standard error; standard
 //! output is for results.
 
@@ -14,10 +14,10 @@ use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
 
-use crate::fuzzing::campaign::{Doing, Monitor, Progress, Usage};
 use crate::fuzzing::record::format::GenerationRow;
+use crate::fuzzing::run::{Doing, Monitor, Progress, Usage};
 pub use hunting::HuntStatus;
-use msf_solvers::evaluate::individual::Evaluated;
+use msf_solvers::evaluate::evaluation::Evaluated;
 use msf_support::stderr::{say, tells_progress};
 use panel::plain_line;
 use screen::{Screen, Shared};
@@ -38,7 +38,7 @@ pub fn columns() -> usize {
     console::Term::stdout().size_checked().map_or(80, |(_, columns)| usize::from(columns))
 }
 
-/// Shows a campaign.
+/// Shows a run.
 #[derive(Debug)]
 pub struct Console {
     view: View,

@@ -1,4 +1,4 @@
-//! The same instances on many solvers, mostly versions of one: which are bad on each, since when,
+//! The same scripts on many solvers, mostly versions of one: which are bad on each, since when,
 //! and until when.
 
 mod judged;
@@ -20,14 +20,14 @@ use crate::defects::oracle::omissions::Adaptation;
 use crate::defects::oracle::prover::Prover;
 use msf_smt::semantics::interpretation::Interpretation;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::{is_starved, ran_out};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::isolate::isolated;
 use row::Run;
 
-/// What makes a solver bad on an instance.
+/// What makes a solver bad on a script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Measure {
@@ -37,7 +37,7 @@ pub enum Measure {
     Answers,
 }
 
-/// What one solver makes of one instance.
+/// What one solver makes of one script.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
@@ -51,7 +51,7 @@ pub enum Verdict {
     GivesUp,
     /// It crashed, or its own check refuted its model.
     Fails,
-    /// It does not take the instance, or the machine starved it, or somebody killed it: that says
+    /// It does not take the script, or the machine starved it, or somebody killed it: that says
     /// nothing about the defect.
     Unclear,
 }
@@ -69,7 +69,7 @@ impl Verdict {
         }
     }
 
-    /// Whether the instance shows a defect; `None` if that cannot be said. A solver that comes to
+    /// Whether the script shows a defect; `None` if that cannot be said. A solver that comes to
     /// no answer may still be one that would give a wrong one.
     pub fn is_bad(self, measure: Measure) -> Option<bool> {
         match (self, measure) {
@@ -146,11 +146,12 @@ impl Cell {
     }
 }
 
-/// One instance on all solvers.
+/// One script on all solvers.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Row {
-    /// The instance's name.
-    pub instance: String,
+    /// The script's name.
+    #[serde(rename = "instance")]
+    pub name: String,
     /// A run for each solver, in their order. Of several queries they show the one where solvers
     /// differ most, and their details name it.
     pub cells: Vec<Cell>,
@@ -167,7 +168,7 @@ pub struct Row {
     pub contradiction: Option<(String, String)>,
 }
 
-/// An instance that is to be run.
+/// A script that is to be run.
 #[derive(Clone, Debug)]
 pub struct Subject {
     /// Its name.
@@ -178,22 +179,22 @@ pub struct Subject {
     pub assignment: Option<Interpretation>,
 }
 
-/// Instances against solvers.
+/// Scripts against solvers.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Matrix {
-    /// What makes a solver bad on an instance.
+    /// What makes a solver bad on a script.
     pub measure: Measure,
     /// The solvers' names, in the order of the columns: from old to new, if they are versions of
     /// one.
     pub solvers: Vec<String>,
     /// CPU seconds of each run.
     pub limit_seconds: f64,
-    /// One row for each instance.
+    /// One row for each script.
     pub rows: Vec<Row>,
     /// What was to be run, and is no script.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub left_out: Vec<LeftOut>,
-    /// How many instances not all solvers were run on, because the user interrupted.
+    /// How many scripts not all solvers were run on, because the user interrupted.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub unfinished: usize,
     /// On how many runs this program itself failed.
@@ -206,18 +207,19 @@ fn is_zero(count: &usize) -> bool {
     *count == 0
 }
 
-/// An instance that cannot be run.
+/// A script that cannot be run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct LeftOut {
-    /// The instance's name.
-    pub instance: String,
+    /// The script's name.
+    #[serde(rename = "instance")]
+    pub name: String,
     /// Why not.
     pub reason: String,
 }
 
 impl Matrix {
-    /// Runs every solver on every instance, as many at once as `pool` has threads. That a solver
-    /// cannot be run on one instance is data too. After an interrupt only the instances are there
+    /// Runs every solver on every script, as many at once as `pool` has threads. That a solver
+    /// cannot be run on one script is data too. After an interrupt only the scripts are there
     /// that all solvers were run on.
     pub fn of(
         subjects: &[Subject],

@@ -32,5 +32,5 @@ pub(crate) use diagnosis::{Diagnosis, Robustness};
 pub(crate) use dropped::{Dropped, Reason};
 pub use list::{Conditions, Stopped};
 pub(crate) use list::{Finding, List, Target};
-pub(crate) use rank::Fold;
+pub(crate) use rank::Doubt;
 pub(crate) use unreduced::UnreducedCause;

@@ -3,7 +3,7 @@
 //!
 //! It goes by the names of files, so it serves all formats, and leaves their contents to its users.
 
-mod instances;
+mod script_files;
 mod scripts;
 
 use std::path::{Path, PathBuf};
@@ -11,15 +11,17 @@ use std::{fs, io};
 
 use anyhow::Context;
 
-pub(crate) use instances::{Instance, holds_defects, instances_of, instances_with_candidates};
+pub(crate) use script_files::{
+    ScriptFile, holds_defects, script_files_of, script_files_with_candidates,
+};
 pub(crate) use scripts::{is_standard_input, scripts_at};
 
 use crate::defects::hunt::outcome::names::{FINDING_JSON, FINDINGS, HUNT};
-use crate::defects::store::views::{CLUSTERS, INSTANCE, JSON, PROBABLE, RECORD, REPORT_JSON};
+use crate::defects::store::views::{CLUSTERS, JSON, PROBABLE, RECORD, REPORT_JSON, SCRIPT};
 use msf_support::storage::{names, version};
 
-/// A witness lies so deep below a store at most: `RUN/triage/clusters/NNN/witnesses/FILE`.
-const DEEPEST_WITNESS: usize = 5;
+/// An example lies so deep below a store at most: `RUN/triage/clusters/NNN/witnesses/FILE`.
+const DEEPEST_EXAMPLE: usize = 5;
 
 /// What a path is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,7 +52,7 @@ impl PathKind {
             PathKind::Hunt
         } else if has(names::EXPERIMENT) {
             PathKind::Experiment
-        } else if has(INSTANCE) && [REPORT_JSON, RECORD, FINDING_JSON].into_iter().any(has) {
+        } else if has(SCRIPT) && [REPORT_JSON, RECORD, FINDING_JSON].into_iter().any(has) {
             PathKind::Defect
         } else {
             PathKind::Folder
@@ -143,9 +145,9 @@ pub(crate) fn has_store(folder: &Path) -> bool {
     folder.join(names::STORE).is_file()
 }
 
-/// The folder of the store that a defect's script or witness comes from.
+/// The folder of the store that a defect's script or example comes from.
 pub(crate) fn store_above(file: &Path) -> Option<&Path> {
-    file.ancestors().take(DEEPEST_WITNESS + 1).find(|it| has_store(it))
+    file.ancestors().take(DEEPEST_EXAMPLE + 1).find(|it| has_store(it))
 }
 
 /// The run or triage of `HOME/defects/NNN/FILE`.

@@ -14,7 +14,7 @@ use super::oracle::judge::Judge;
 use super::oracle::judge::thresholds::clearly_within;
 use super::oracle::prover::Prover;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
@@ -31,7 +31,8 @@ pub(crate) struct Stabilities {
 /// One script on one solver.
 #[derive(Debug, Serialize)]
 pub(crate) struct Stability {
-    pub(crate) instance: String,
+    #[serde(rename = "instance")]
+    pub(crate) name: String,
     pub(crate) solver: String,
     pub(crate) verdict: Verdict,
     /// Of a script with several queries, a run is answered if it decides as many as the best run
@@ -69,7 +70,7 @@ pub(crate) enum Verdict {
 impl Stability {
     /// Runs the script as it is, and in `count` forms of each change.
     pub(crate) fn of(
-        (instance, script): (&str, &Script),
+        (name, script): (&str, &Script),
         prover: &dyn Prover,
         (count, limit): (u32, Duration),
         interrupt: &Interrupt,
@@ -95,7 +96,7 @@ impl Stability {
         }
         let (verdict, queries) = (verdict(&runs, limit), script.queries().count());
         Ok(Stability {
-            instance: instance.to_owned(),
+            name: name.to_owned(),
             solver: prover.name().to_owned(),
             verdict,
             queries,

@@ -2,9 +2,20 @@
 //! one policy.
 //!
 //! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those
-//! facts by the [`rules`], and the probable causes of unexamined candidates by [`placing`].
+//! facts by the [`rules`], and the probable causes of unexamined candidates by [`probable_causes`].
 //! [`Store::advance`] does the most useful steps, [`analysis`] has the steps that find a cause, and
 //! [`views`] writes the folders and lists that users read.
+//!
+//! For example, a run finds three slow scripts. The first two are stuck in the same code:
+//!
+//! ```text
+//! script  facts that are appended                  what follows from them
+//! 1       found, diagnosed, reduced, judged        a new cause, which becomes defect 001
+//! 2       found, diagnosed                         it fits that cause, and needs no reduction
+//! 3       found                                    it resembles 1 and 2: probably defect 001
+//! ```
+//!
+//! No fact names a cause, so a later fact can correct the grouping.
 
 mod across;
 pub(crate) mod analysis;
@@ -15,7 +26,7 @@ mod dispatch;
 mod entry;
 mod event;
 mod examine;
-mod folding;
+mod doubts;
 mod grouping;
 pub(crate) mod import;
 pub(crate) mod reuse;
@@ -24,8 +35,8 @@ mod link;
 mod masking;
 mod operators;
 mod pending;
-mod place;
-mod placing;
+mod clues;
+mod probable_causes;
 mod plan;
 mod probes;
 mod rules;
@@ -41,6 +52,7 @@ pub(crate) use across::{OfRun, across_runs};
 pub(crate) use avoidance::Avoided;
 pub(crate) use candidates::{Candidate, Folder};
 pub(crate) use census::{CountedCause, census};
+pub(crate) use clues::Clues;
 pub(crate) use dispatch::Ended;
 pub(crate) use entry::Entry;
 pub(crate) use event::{
@@ -49,7 +61,6 @@ pub(crate) use event::{
 };
 pub(crate) use examine::{Depth, Error, Examine, Runs, Work};
 pub(crate) use operators::Operators;
-pub(crate) use place::Place;
 pub(crate) use plan::{Goal, Plan, Searched};
 pub(crate) use probes::{MOST_PROBES, PROBE, Prober, Probing, Settled};
 pub(crate) use session::{Session, Solvers};

@@ -8,7 +8,7 @@ use crate::defects::hunt::choices::StrategyName;
 use crate::fuzzing::config::RunOptions;
 use crate::fuzzing::search::Variant;
 
-/// The numbers that a paper prints for an arm; keys of campaigns are those of `summary.json`.
+/// The numbers that a paper prints for an arm; keys of searches are those of `summary.json`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct PaperRow {
@@ -72,7 +72,7 @@ pub(crate) struct Arm {
     pub(crate) label: Option<String>,
     /// What the paper found.
     pub(crate) paper: Option<PaperRow>,
-    /// What distinguishes it among campaigns: keys of a run's `config.toml`.
+    /// What distinguishes it among searches: keys of a run's `config.toml`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) settings: RunOptions,
     /// What its triage may spend, where it is not what that of all others may.
@@ -87,7 +87,7 @@ pub(crate) struct Arm {
     /// Of coverage: what is made of the seeds, and run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) strategy: Option<StrategyName>,
-    /// Of coverage by STORM: which part of a seed's instances it runs, from 1; each part has as
+    /// Of coverage by STORM: which part of a seed's scripts it runs, from 1; each part has as
     /// many as a seed has mutants.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) part: Option<u32>,

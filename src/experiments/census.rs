@@ -1,4 +1,4 @@
-//! The census after a campaign's search: the causes of its timeouts, and whether other releases of
+//! The census after a search: the causes of its timeouts, and whether other releases of
 //! the target have them too.
 
 use std::collections::BTreeSet;
@@ -30,7 +30,7 @@ impl CensusSettings {
 }
 
 /// `census.json` in a run directory, written when the census is over. Numbers are those of
-/// individuals.
+/// scripts.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Census {
     pub(crate) settings: CensusSettings,
@@ -50,6 +50,6 @@ impl Census {
 
     /// How many causes the result set has.
     pub(crate) fn causes_kept(&self) -> usize {
-        self.causes.iter().filter(|cause| !cause.individuals.is_disjoint(&self.result_set)).count()
+        self.causes.iter().filter(|cause| !cause.script_ids.is_disjoint(&self.result_set)).count()
     }
 }

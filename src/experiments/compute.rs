@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Experiments of campaigns, in complaints.
-pub(super) const CAMPAIGNS: &str = "searches";
+/// Experiments of searches, in complaints.
+pub(super) const SEARCHES: &str = "searches";
 /// Those of hunts.
 pub(super) const HUNTS: &str = "hunts";
 /// Those of coverage.
@@ -27,9 +27,9 @@ pub enum Compute {
     Fronts,
     /// How many distinct defects were there when, and when the k-th (needs `triage`).
     Discovery,
-    /// Of hunts: instances and time until a defect is found, by STORM's bounds (its Figs. 4 and 5).
+    /// Of hunts: scripts and time until a defect is found, by STORM's bounds (its Figs. 4 and 5).
     Iterations,
-    /// Of hunts: how small each way of minimising makes instances (STORM's Table 4).
+    /// Of hunts: how small each way of minimising makes scripts (STORM's Table 4).
     Sizes,
     /// Of hunts: time, size and reduction by defect and reducer (DeltaSMT's Table 3).
     Deltas,
@@ -53,7 +53,7 @@ impl Compute {
             | Compute::Rediscovered
             | Compute::Answers => HUNTS,
             Compute::Coverage => COVERAGE,
-            _ => CAMPAIGNS,
+            _ => SEARCHES,
         }
     }
 

@@ -17,7 +17,7 @@ use msf_support::storage::{names, read_json, read_rows};
 /// with.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Discovery {
-    /// When the first instance of each was evaluated, in order.
+    /// When the first script of each was evaluated, in order.
     pub found: Vec<f64>,
     /// When the search was over.
     pub end: f64,
@@ -40,12 +40,12 @@ struct Defect {
 
 impl Discovery {
     /// Of the defects that a run has confirmed itself. Each counts from the first script that
-    /// became a confirmed witness.
+    /// was reduced and confirmed.
     pub(crate) fn of_store(root: &Path) -> Result<Self, ExperimentError> {
         let (moments, end) =
             moments(&read_rows(&root.join(names::EVALUATIONS))?, &read_lessons(root)?);
         let defects = crate::defects::store::Store::read(root)?
-            .map(|store| store.confirmed_individuals())
+            .map(|store| store.confirmed_script_ids())
             .unwrap_or_default();
         Ok(Self::of(defects, &moments, end))
     }
@@ -57,9 +57,9 @@ impl Discovery {
     pub fn read(root: &Path) -> Result<Self, ExperimentError> {
         let rows: Vec<EvaluationRow> = read_rows(&root.join(names::EVALUATIONS))?;
         let (moments, end) = moments(&rows, &read_lessons(root)?);
-        let mut individuals = HashMap::new();
+        let mut script_ids = HashMap::new();
         for defect in read_defects(root)? {
-            individuals.insert(defect.folder.file_name().map(OsStr::to_owned), defect.record.id);
+            script_ids.insert(defect.folder.file_name().map(OsStr::to_owned), defect.record.id);
         }
         let list: Option<List> = read_json(&root.join(names::TRIAGE).join("triage.json"))?;
         let confirmed = list
@@ -75,14 +75,14 @@ impl Discovery {
             defect
                 .members
                 .iter()
-                .filter_map(|member| individuals.get(&name(&member.path)).copied())
+                .filter_map(|member| script_ids.get(&name(&member.path)).copied())
                 .collect()
         });
         Ok(Self::of(members.collect(), &moments, end))
     }
 
-    /// Of defects, each given by the individuals that are it, and of the moments in which
-    /// individuals were evaluated. What was evaluated at an unknown moment counts as found at the
+    /// Of defects, each given by the scripts that are it, and of the moments in which
+    /// scripts were evaluated. What was evaluated at an unknown moment counts as found at the
     /// end.
     fn of(defects: Vec<Vec<u32>>, moments: &HashMap<u32, f64>, end: f64) -> Self {
         let first = |members: Vec<u32>| {
@@ -100,7 +100,7 @@ impl Discovery {
     }
 }
 
-/// The CPU seconds that the search was charged with when each individual was evaluated, one after
+/// The CPU seconds that the search was charged with when each script was evaluated, one after
 /// the other, and those of the whole search. A lesson comes before its generation.
 fn moments(rows: &[EvaluationRow], lessons: &[Lesson]) -> (HashMap<u32, f64>, f64) {
     let mut open = lessons.to_vec();
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn a_defect_is_found_when_its_first_instance_is_evaluated() {
+    fn a_defect_is_found_when_its_first_script_is_evaluated() {
         let moments = HashMap::from([(1, 10.0), (2, 20.0), (3, 30.0)]);
         let found = Discovery::of(vec![vec![3, 2], vec![1], vec![99]], &moments, 40.0);
         assert_eq!(found, Discovery { found: vec![10.0, 20.0, 40.0], end: 40.0 });

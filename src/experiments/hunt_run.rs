@@ -1,5 +1,5 @@
 //! The folder of a hunt that is a run of an experiment: `hunt`, as the verb makes it, and
-//! `external`, where a reducer was given the instance after the hunt: another one, or a strategy of
+//! `external`, where a reducer was given the script after the hunt: another one, or a strategy of
 //! ours under the same test.
 
 use std::path::{Path, PathBuf};
@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use super::hunts::Defect;
 use super::state::{Phase, TaskState};
 use crate::defects::hunt::outcome::{Outcome, names};
-use crate::defects::hunt::size::InstanceSize;
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::hunt::size::ScriptSize;
+use crate::defects::oracle::correctness::FindingKind;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_solvers::solver::answer::crash::place_of_crash;
 use msf_support::storage::{RecordError, RunDirectory, read_json, write_atomically};
@@ -31,10 +31,10 @@ pub struct HuntRun {
     root: PathBuf,
 }
 
-/// What a reducer did with the instance after the hunt.
+/// What a reducer did with the script after the hunt.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct External {
-    /// Whether it left a smaller instance that still shows the defect.
+    /// Whether it left a smaller script that still shows the defect.
     pub succeeded: bool,
     /// How it ended: its exit code, or the limit that ended it; of a strategy of ours, `fixpoint`
     /// or `limits`.
@@ -48,14 +48,15 @@ pub struct External {
     pub said: String,
 }
 
-/// What the version in which a known defect is mended says of the instances that show one of its
+/// What the version in which a known defect is mended says of the scripts that show one of its
 /// kind.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Rediscovery {
     /// The version.
     pub fixed: String,
-    /// Instances, one of each finding.
-    pub instances: u64,
+    /// Scripts, one of each finding.
+    #[serde(rename = "instances")]
+    pub scripts: u64,
     /// To how many of them it says `sat`: they show the known defect.
     pub sat: u64,
     /// CPU seconds of it.
@@ -124,7 +125,7 @@ impl HuntRun {
         write_atomically(&path, &json)
     }
 
-    /// How far it is. A hunt that was stopped is begun again; `external` says whether its instance
+    /// How far it is. A hunt that was stopped is begun again; `external` says whether its script
     /// then goes to another reducer.
     ///
     /// # Errors
@@ -138,7 +139,7 @@ impl HuntRun {
             }
             return Ok(state);
         };
-        state.evaluations = outcome.tally.instances;
+        state.evaluations = outcome.tally.scripts;
         state.charged_seconds = outcome.tally.solver_seconds;
         state.solver_seconds = outcome.tally.solver_seconds + outcome.tally.minimising_seconds;
         let found = defect.is_some_and(|defect| outcome.first(defect.kind).is_some());
@@ -162,7 +163,7 @@ impl HuntRun {
         Ok(state)
     }
 
-    /// The sizes of the instance that shows `defect`, as it was found and as it came out; `None`
+    /// The sizes of the script that shows `defect`, as it was found and as it came out; `None`
     /// for what is not there.
     ///
     /// # Errors
@@ -171,7 +172,7 @@ impl HuntRun {
         &self,
         defect: &Defect,
         external: bool,
-    ) -> Result<Option<(InstanceSize, Option<InstanceSize>)>, RecordError> {
+    ) -> Result<Option<(ScriptSize, Option<ScriptSize>)>, RecordError> {
         let outcome = self.outcome()?;
         let Some(found) = outcome.as_ref().and_then(|outcome| outcome.first(defect.kind)) else {
             return Ok(None);
@@ -179,9 +180,9 @@ impl HuntRun {
         let folder = found.folder(&self.hunt());
         let size = |path: PathBuf| {
             let text = std::fs::read_to_string(&path).map_err(RecordError::read(&path))?;
-            InstanceSize::of(&text).ok_or_else(|| RecordError::damaged(&path, "it is not a script"))
+            ScriptSize::of(&text).ok_or_else(|| RecordError::damaged(&path, "it is not a script"))
         };
-        let before = size(folder.join(names::INSTANCE))?;
+        let before = size(folder.join(names::SCRIPT))?;
         let after = match self.external_outcome()? {
             _ if !external => Some(size(folder.join(names::REDUCED))?),
             Some(External { succeeded: true, .. }) => {
@@ -194,7 +195,7 @@ impl HuntRun {
 }
 
 impl HuntRun {
-    /// What tells the bug class of the instance that shows `defect`: of a crash its message, of a
+    /// What tells the bug class of the script that shows `defect`: of a crash its message, of a
     /// wrong answer the operators that the smallest form has, connectives aside. `None` if nothing
     /// was found.
     ///
@@ -205,7 +206,7 @@ impl HuntRun {
         let Some(found) = outcome.as_ref().and_then(|outcome| outcome.first(defect.kind)) else {
             return Ok(None);
         };
-        if defect.kind == Kind::Crash {
+        if defect.kind == FindingKind::Crash {
             return Ok(found.evidence.first().map(|message| place_of_crash(message)));
         }
         let reduced = self.external().join(names::REDUCED);
@@ -226,7 +227,7 @@ mod tests {
     use super::*;
 
     fn defect() -> Defect {
-        let kind = Kind::RefutationUnsoundness;
+        let kind = FindingKind::RefutationUnsoundness;
         Defect {
             name: "d".into(),
             seeds: Vec::new(),
@@ -247,17 +248,17 @@ mod tests {
         let lock = RunDirectory::claim(folder.path()).unwrap();
         assert_eq!((state(false).phase, state(false).running), (Phase::Searching, true));
         drop(lock);
-        let hunt = |complete: bool, kind: Kind| {
+        let hunt = |complete: bool, kind: FindingKind| {
             let outcome = Outcome { complete, ..Outcome::of_one(kind, 7, 1.5) };
             std::fs::create_dir_all(run.hunt()).unwrap();
             std::fs::write(run.hunt().join(names::HUNT), serde_json::to_string(&outcome).unwrap())
                 .unwrap();
         };
-        hunt(false, Kind::RefutationUnsoundness);
+        hunt(false, FindingKind::RefutationUnsoundness);
         assert_eq!(state(false).phase, Phase::Waiting, "it was interrupted");
-        hunt(true, Kind::Crash);
+        hunt(true, FindingKind::Crash);
         assert_eq!(state(true).phase, Phase::Finished, "there is nothing to reduce");
-        hunt(true, Kind::RefutationUnsoundness);
+        hunt(true, FindingKind::RefutationUnsoundness);
         let (alone, open) = (state(false), state(true));
         assert_eq!(
             (alone.phase, alone.evaluations, alone.solver_seconds),
@@ -280,7 +281,7 @@ mod tests {
             "the fixed version is to be asked"
         );
         run.keep_rediscovery(&Rediscovery {
-            instances: 1,
+            scripts: 1,
             sat: 1,
             cpu_seconds: 0.5,
             ..Rediscovery::default()

@@ -15,8 +15,8 @@ use serde::{Deserialize, Serialize};
 use super::ExperimentError;
 use super::arm::Arm;
 use crate::defects::hunt::chains::CHAIN;
-use crate::defects::hunt::choices::{INCREMENTAL, INSTANCES, Minimise, StrategyName};
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::hunt::choices::{INCREMENTAL, Minimise, SCRIPTS, StrategyName};
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::reduce::strategy::Strategy;
 use crate::fuzzing::config::absolute;
 use msf_smt::generator::layered::parameters::Parameters;
@@ -37,13 +37,13 @@ pub struct Defect {
     /// The solver that has it.
     pub solver: SolverSpec,
     /// What it is.
-    pub kind: Kind,
+    pub kind: FindingKind,
     /// A solver that does not have it, whose `sat` is the truth to reducers that know no
     /// assignment.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub second_solver: Option<SolverSpec>,
     /// A later version of the solver, in which the defect is mended: a hunt goes on to its end, and
-    /// has found the known defect if this version says `sat` to one of the instances (STORM's RQ2).
+    /// has found the known defect if this version says `sat` to one of the scripts (STORM's RQ2).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fixed: Option<SolverSpec>,
     /// Solvers that are trusted: where they agree and the solver says the opposite, it is wrong.
@@ -53,7 +53,7 @@ pub struct Defect {
 }
 
 impl Defect {
-    /// Who is asked about the instances of a hunt. Nothing is known of a fresh formula but what
+    /// Who is asked about the scripts of a hunt. Nothing is known of a fresh formula but what
     /// another solver says; one is enough, and takes least time.
     pub fn asked(&self, strategy: StrategyName) -> Vec<SolverSpec> {
         let judge = self.trusted.first().filter(|_| strategy == StrategyName::Fuzzsmt);
@@ -64,7 +64,7 @@ impl Defect {
     fn lack_of_test(&self) -> Option<String> {
         let name = &self.name;
         match self.kind {
-            Kind::RefutationUnsoundness
+            FindingKind::RefutationUnsoundness
                 if self.trusted.is_empty() && self.second_solver.is_none() =>
             {
                 Some(format!(
@@ -72,13 +72,15 @@ impl Defect {
                      `trusted` solvers"
                 ))
             }
-            Kind::SolutionUnsoundness | Kind::Disagreement if self.trusted.is_empty() => {
+            FindingKind::SolutionUnsoundness | FindingKind::Disagreement
+                if self.trusted.is_empty() =>
+            {
                 Some(format!("needs `trusted` solvers of the defect `{name}`"))
             }
-            Kind::Crash
-            | Kind::RefutationUnsoundness
-            | Kind::SolutionUnsoundness
-            | Kind::Disagreement => None,
+            FindingKind::Crash
+            | FindingKind::RefutationUnsoundness
+            | FindingKind::SolutionUnsoundness
+            | FindingKind::Disagreement => None,
             kind => {
                 Some(format!("keeps wrong answers and crashes, but `{name}` is of the kind {kind}"))
             }
@@ -100,20 +102,21 @@ pub struct HuntSettings {
     pub formulas: Option<Parameters>,
     /// The deepest nesting of connectives in an assertion.
     pub depth: Option<u32>,
-    /// The most assertions of an instance.
+    /// The most assertions of a script.
     pub assertions: Option<u32>,
-    /// The part of the instances that ask several times.
+    /// The part of the scripts that ask several times.
     pub incremental: Option<f64>,
     /// Mutations one after the other before the next seed's turn comes.
     pub chain: Option<u32>,
-    /// The part of the instances about which Z3 is asked by a tactic.
+    /// The part of the scripts about which Z3 is asked by a tactic.
     pub check_sat_using: Option<f64>,
     /// CPU time of each run of a solver.
     #[serde(with = "duration::optional", default)]
     pub limit: Option<Duration>,
-    /// Instances after which a defect counts as not found.
-    pub instances: Option<u64>,
-    /// How the instance that shows the defect is made small.
+    /// Scripts after which a defect counts as not found.
+    #[serde(rename = "instances")]
+    pub scripts: Option<u64>,
+    /// How the script that shows the defect is made small.
     pub minimise: Option<Minimise>,
     /// A reducer that makes it small besides, called as `COMMAND… INPUT OUTPUT TEST`.
     pub minimise_with: Option<Words>,
@@ -177,7 +180,7 @@ impl HuntSettings {
             chain: self.chain.or(other.chain),
             check_sat_using: self.check_sat_using.or(other.check_sat_using),
             limit: self.limit.or(other.limit),
-            instances: self.instances.or(other.instances),
+            scripts: self.scripts.or(other.scripts),
             minimise: self.minimise.or(other.minimise),
             minimise_with: self.minimise_with.or(other.minimise_with),
             reduce_by: self.reduce_by.or(other.reduce_by),
@@ -235,23 +238,23 @@ pub struct HuntConfig {
     pub formulas: Parameters,
     /// STORM's bounds.
     pub bounds: Bounds,
-    /// The part of the instances that ask several times.
+    /// The part of the scripts that ask several times.
     pub incremental: f64,
     /// Mutations one after the other before the next seed's turn comes.
     pub chain: u32,
-    /// The part of the instances about which Z3 is asked by a tactic.
+    /// The part of the scripts about which Z3 is asked by a tactic.
     pub check_sat_using: f64,
     /// CPU time of each run of a solver.
     pub limit: Duration,
-    /// Instances at most.
-    pub instances: u64,
-    /// How the instance that shows the defect is made small.
+    /// Scripts at most.
+    pub scripts: u64,
+    /// How the script that shows the defect is made small.
     pub minimise: Minimise,
     /// What makes it small after the hunt.
     pub reducer: Option<ReducerChoice>,
 }
 
-/// What makes an instance small after the hunt, judged by a test that knows no assignment.
+/// What makes a script small after the hunt, judged by a test that knows no assignment.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ReducerChoice {
     /// A strategy of ours.
@@ -294,7 +297,7 @@ impl Hunts {
             }
             for defect in &self.defects {
                 let name = &defect.name;
-                if defect.fixed.is_some() && defect.kind != Kind::RefutationUnsoundness {
+                if defect.fixed.is_some() && defect.kind != FindingKind::RefutationUnsoundness {
                     return wrong(format!(
                         "`fixed` of `{name}` applies only to a wrong unsat, but the defect is of \
                          the kind {}",
@@ -314,7 +317,7 @@ impl Hunts {
         Ok(())
     }
 
-    /// Whether something makes the instances of this arm small after the hunt.
+    /// Whether something makes the scripts of this arm small after the hunt.
     pub(crate) fn has_reducer(&self, arm: &Arm) -> bool {
         let settings = self.settings_of(arm);
         settings.minimise_with.is_some() || settings.reduce_by.is_some()
@@ -356,7 +359,7 @@ fn resolved(settings: HuntSettings) -> Result<HuntConfig, String> {
         chain: settings.chain.unwrap_or(CHAIN),
         check_sat_using: settings.check_sat_using.unwrap_or(0.0),
         limit: settings.limit.unwrap_or_else(|| settings.strategy.unwrap_or_default().limit()),
-        instances: settings.instances.unwrap_or(INSTANCES),
+        scripts: settings.scripts.unwrap_or(SCRIPTS),
         minimise: settings.minimise.unwrap_or_default(),
         reducer,
     };
@@ -367,7 +370,7 @@ fn resolved(settings: HuntSettings) -> Result<HuntConfig, String> {
     range((0.0..=1.0).contains(&config.check_sat_using), "`check-sat-using` must be from 0 to 1")?;
     range(!config.limit.is_zero(), "`limit` must be above 0")?;
     range(config.chain > 0, "`chain` must be 1 or more")?;
-    range(config.instances > 0, "`instances` must be 1 or more")?;
+    range(config.scripts > 0, "`instances` must be 1 or more")?;
     let is_command = match &config.reducer {
         Some(ReducerChoice::Command(words)) => {
             words.first().is_some_and(|program| !program.is_empty())

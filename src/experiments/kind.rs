@@ -19,7 +19,7 @@ use super::{
 /// the implementation.
 ///
 /// A method with a `plan` gets the plan that `self` is the kind of.
-pub(crate) trait Kind: Any + Debug + Send + Sync + RefUnwindSafe {
+pub(crate) trait ExperimentKind: Any + Debug + Send + Sync + RefUnwindSafe {
     /// What its runs are, in messages.
     fn name(&self) -> &'static str;
 
@@ -45,7 +45,7 @@ pub(crate) trait Kind: Any + Debug + Send + Sync + RefUnwindSafe {
     fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError>;
 
     /// The settings with the user's options. An option that does not apply is an error.
-    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>>;
+    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn ExperimentKind>>;
 
     /// The arms to run, if the user has `named` some and the folder holds the `begun` ones.
     fn chosen_arms(

@@ -34,7 +34,7 @@ pub struct RunMeasures {
     pub evaluations: f64,
     /// Generations after generation 0.
     pub generations: f64,
-    /// Of the result set (see `campaign::hypervolume_of`); none without an instrumented target.
+    /// Of the result set (see `run::hypervolume_of`); none without an instrumented target.
     pub hypervolume: Option<f64>,
     /// CPU seconds of solvers that the search was charged with.
     pub charged_seconds: f64,

@@ -4,7 +4,7 @@
 mod adjustments;
 mod arm;
 pub(crate) mod built_in;
-mod campaigns;
+mod searches;
 mod census;
 mod compute;
 mod coverage_run;
@@ -36,7 +36,6 @@ mod triage;
 pub use adjustments::Adjustments;
 pub(crate) use arm::{Arm, shown_name};
 pub use arm::{PaperRow, Published, PublishedSolver};
-pub(crate) use campaigns::Campaigns;
 pub(crate) use census::{Census, CensusSettings};
 pub use compute::Compute;
 pub use coverage_run::{CoverageRun, Measured, Progress};
@@ -49,6 +48,7 @@ pub use hunts::{Defect, Grid, HuntConfig, HuntSettings, Hunts, ReducerChoice, Wo
 pub use measures::RunMeasures;
 pub(crate) use overview::{Overview, Standing};
 pub(crate) use plan::{Plan, Task};
+pub(crate) use searches::Searches;
 pub(crate) use spec::{Scale, Spec};
 pub use state::{Phase, TaskState};
 pub use triage::{TriageSettings, Triaged};

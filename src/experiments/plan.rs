@@ -7,7 +7,7 @@ use std::sync::Arc;
 use anyhow::bail;
 use serde::{Deserialize, Serialize};
 
-use super::kind::Kind;
+use super::kind::ExperimentKind;
 use super::plan_file::PlanFile;
 use super::{Arm, Compute, Defect, ExperimentError};
 
@@ -53,7 +53,7 @@ pub(crate) struct Plan {
     /// What is compared.
     pub(crate) arms: Vec<Arm>,
     /// What the runs are.
-    pub(crate) kind: Arc<dyn Kind>,
+    pub(crate) kind: Arc<dyn ExperimentKind>,
 }
 
 impl PartialEq for Plan {
@@ -121,15 +121,18 @@ impl Plan {
         self.kind.continues(self, earlier)
     }
 
-    /// Its kind, if that is a `K`. `Err` is for [`Kind::continues`].
-    pub(super) fn kind_as<K: Kind>(&self) -> Result<&K, String> {
+    /// Its kind, if that is a `K`. `Err` is for [`ExperimentKind::continues`].
+    pub(super) fn kind_as<K: ExperimentKind>(&self) -> Result<&K, String> {
         let kind: &dyn Any = &*self.kind;
         kind.downcast_ref()
             .ok_or_else(|| format!("the kind of its runs: they were {}", self.kind.name()))
     }
 
     /// The kind of `earlier`, which must be a `K` at the scale of this plan.
-    pub(super) fn at_same_scale<'a, K: Kind>(&self, earlier: &'a Plan) -> Result<&'a K, String> {
+    pub(super) fn at_same_scale<'a, K: ExperimentKind>(
+        &self,
+        earlier: &'a Plan,
+    ) -> Result<&'a K, String> {
         if self.scale == earlier.scale {
             earlier.kind_as()
         } else {

@@ -8,13 +8,13 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::arm::is_default;
-use super::kind::Kind;
+use super::kind::ExperimentKind;
 use super::planted::{self, Planted};
 use super::reported::{self, Reported};
 use super::spec::Document;
 use super::{
-    Arm, Campaigns, CensusSettings, Compute, CoverageSettings, Coverages, Defect, ExperimentError,
-    HuntSettings, Hunts, Plan, Spec, TriageSettings,
+    Arm, CensusSettings, Compute, CoverageSettings, Coverages, Defect, ExperimentError,
+    HuntSettings, Hunts, Plan, Searches, Spec, TriageSettings,
 };
 use crate::fuzzing::config::RunOptions;
 use msf_support::duration;
@@ -70,7 +70,7 @@ impl PlanFile {
     }
 
     /// The kind of experiment that the keys describe.
-    pub(super) fn kind(&self) -> Arc<dyn Kind> {
+    pub(super) fn kind(&self) -> Arc<dyn ExperimentKind> {
         if let Some(planted) = self.planted.clone() {
             Arc::new(planted)
         } else if let Some(reported) = self.reported.clone() {
@@ -80,7 +80,7 @@ impl PlanFile {
         } else if let Some(settings) = self.coverage.clone() {
             Arc::new(Coverages { settings })
         } else {
-            Arc::new(Campaigns {
+            Arc::new(Searches {
                 baseline: self.baseline.clone().unwrap_or_default(),
                 measure_limit: self.measure_limit.unwrap_or_default(),
                 triage: self.triage,

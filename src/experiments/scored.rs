@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::task::TaskRun;
 use super::{ExperimentError, Phase, TaskState};
-use crate::defects::store::views::{PROBABLE, WITNESSES};
+use crate::defects::store::views::{EXAMPLES, PROBABLE};
 use crate::fuzzing::config::absolute;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::runtime::ran_out;
@@ -55,8 +55,8 @@ pub(super) fn is_slow(script: &Script, solver: &Solver, run: &TaskRun<'_>) -> an
 }
 
 /// The further scripts in a defect's folder, sorted.
-pub(super) fn witnesses(defect: &Path) -> Vec<PathBuf> {
-    scripts_in(&defect.join(WITNESSES))
+pub(super) fn examples(defect: &Path) -> Vec<PathBuf> {
+    scripts_in(&defect.join(EXAMPLES))
 }
 
 /// Its sample of the scripts that probably have its cause, sorted.

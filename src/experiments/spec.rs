@@ -29,15 +29,15 @@ use msf_support::duration;
 pub(crate) struct Scale {
     /// Runs of each arm; of hunts, for each defect.
     pub(crate) repeats: u32,
-    /// Of campaigns: CPU time that both solvers have for each member of a result set, after the
+    /// Of searches: CPU time that both solvers have for each member of a result set, after the
     /// search.
     #[serde(with = "duration::optional", default)]
     pub(crate) measure_limit: Option<Duration>,
-    /// Of campaigns: what the triage after each search may spend, over what the experiment says and
+    /// Of searches: what the triage after each search may spend, over what the experiment says and
     /// under what the arm does; without a `total` or `budget`, there is none.
     #[serde(default)]
     pub(crate) triage: TriageSettings,
-    /// Of campaigns: keys of a run's `config.toml`, over those of the experiment and under those of
+    /// Of searches: keys of a run's `config.toml`, over those of the experiment and under those of
     /// the arm.
     #[serde(default)]
     pub(crate) settings: RunOptions,
@@ -50,7 +50,7 @@ pub(crate) struct Scale {
 }
 
 /// An experiment as its file says it: of hunts if it has `[hunt]`, of coverage if it has
-/// `[coverage]`, of campaigns otherwise.
+/// `[coverage]`, of searches otherwise.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct Spec {
@@ -59,7 +59,7 @@ pub(crate) struct Spec {
     /// Which tables and figures of which paper it reproduces.
     #[serde(default)]
     pub(crate) reproduces: String,
-    /// Of campaigns: the arm that the others are compared with.
+    /// Of searches: the arm that the others are compared with.
     pub(crate) baseline: Option<String>,
     /// Which tables to make.
     pub(crate) compute: Vec<Compute>,
@@ -67,16 +67,16 @@ pub(crate) struct Spec {
     /// share it, so that they begin with the same population.
     #[serde(default = "first_seed")]
     pub(crate) seed: u64,
-    /// What all campaigns have in common: keys of a run's `config.toml`.
+    /// What all searches have in common: keys of a run's `config.toml`.
     #[serde(default)]
     pub(crate) settings: RunOptions,
-    /// What the triages of all campaigns have in common.
+    /// What the triages of all searches have in common.
     #[serde(default)]
     pub(crate) triage: TriageSettings,
-    /// Of campaigns: whether each search checks its suspect answers, as `fuzz` does.
+    /// Of searches: whether each search checks its suspect answers, as `fuzz` does.
     #[serde(default)]
     pub(crate) check_suspects: bool,
-    /// Of campaigns: the census after each search, if there is one.
+    /// Of searches: the census after each search, if there is one.
     pub(crate) census: Option<CensusSettings>,
     /// What all hunts have in common.
     pub(crate) hunt: Option<HuntSettings>,
@@ -189,7 +189,7 @@ pub(super) fn plan_beside_a_seed(text: &str) -> Result<super::Plan, ExperimentEr
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiments::{Campaigns, Plan};
+    use crate::experiments::{Plan, Searches};
 
     pub(super) const SPEC: &str = "title = 'T'\nbaseline = 'a'\ncompute = ['results']\n[settings]\n\
          population = 40\n[scale.small]\nrepeats = 2\nmeasure-limit = '2s'\n\
@@ -206,8 +206,8 @@ mod tests {
     #[test]
     fn an_arm_wins_over_the_scale_and_the_scale_over_the_experiment() {
         let plan = plan_beside_a_seed(SPEC).unwrap();
-        let campaigns: &Campaigns = plan.kind_as().unwrap();
-        let population = |arm: usize| campaigns.config(&plan.arms[arm], 1).unwrap().population;
+        let searches: &Searches = plan.kind_as().unwrap();
+        let population = |arm: usize| searches.config(&plan.arms[arm], 1).unwrap().population;
         assert_eq!((population(0), population(1)), (8, 4));
         assert_eq!(plan.tasks().count(), 4);
         let seeds: Vec<u64> = plan.tasks().map(|task| plan.seed_of(task.repeat)).collect();
@@ -238,8 +238,8 @@ mod tests {
         assert_eq!(second.check_continues(&first), Err("the settings of arm a".into()));
         let written: Plan = toml::from_str(&toml::to_string_pretty(&first).unwrap()).unwrap();
         assert_eq!(written, first);
-        let campaigns: &Campaigns = first.kind_as().unwrap();
-        let allowance = campaigns.triage(&first.arms[1]).unwrap().allowance(12.5);
+        let searches: &Searches = first.kind_as().unwrap();
+        let allowance = searches.triage(&first.arms[1]).unwrap().allowance(12.5);
         assert_eq!(allowance, Duration::from_millis(7500));
     }
 }

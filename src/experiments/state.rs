@@ -47,7 +47,7 @@ pub struct TaskState {
     pub running: bool,
     /// Generations after generation 0 that are over.
     pub generations: u32,
-    /// Evaluations in them; of a hunt, instances.
+    /// Evaluations in them; of a hunt, scripts.
     pub evaluations: u64,
     /// CPU seconds that the search was charged with.
     pub charged_seconds: f64,

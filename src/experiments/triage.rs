@@ -85,7 +85,8 @@ impl TriageSettings {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Triaged {
     /// Candidates of the run.
-    pub instances: usize,
+    #[serde(rename = "instances")]
+    pub scripts: usize,
     /// Distinct defects among them, confirmed or not.
     pub defects: usize,
     /// Those that are confirmed.
@@ -108,7 +109,7 @@ impl Triaged {
             ..Triaged::default()
         };
         list.map_or(none, |list| Triaged {
-            instances: list.instances,
+            scripts: list.scripts,
             defects: list.defects.len(),
             distinct: list.confirmed(),
             solver_seconds: list.solver_seconds,

@@ -1,4 +1,4 @@
-//! The solvers of a run as its source of evaluations: by the ladder of limits, if it has one.
+//! The solvers of a run as its source of evaluations: with screening, if the run screens.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -10,16 +10,16 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::reduce::property::Meter;
 use crate::defects::store::{self, Examine, Session, Solvers};
 use crate::fuzzing::blocks;
-use crate::fuzzing::campaign::{CheckSuspects, Examiner, Pace, ScreenTemplates, Source};
 use crate::fuzzing::config::{RunConfig, Screening};
-use crate::fuzzing::screen::{Account, Comparing, Ladder, Rungs};
+use crate::fuzzing::run::{CheckSuspects, Examiner, Pace, ScreenTemplates, Source};
+use crate::fuzzing::screen::{Account, Comparing, Screener, ScreeningLimits};
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
 use msf_smt::generator::general::{General, parts};
 use msf_smt::generator::{Generator, Swarm, logic_of};
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::Template;
-use msf_solvers::evaluate::individual::{Individual, Observation, Screened};
+use msf_solvers::evaluate::evaluation::{BredScript, Observation, Screened};
 use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::evaluate::{Evaluate, EvaluateError, Evaluator, Instrumented, Observe};
 use msf_solvers::solver::installed::Solver;
@@ -30,7 +30,7 @@ use msf_support::note;
 use msf_support::random::rng_for;
 use msf_support::threads::thread_pool;
 
-/// Scripts on which the ladder is calibrated. They are the same for every random seed.
+/// Scripts on which screening is calibrated. They are the same for every random seed.
 const CALIBRATION_SCRIPTS: u32 = 18;
 /// A guided search takes one part in so many of the small scripts that `diverse` takes.
 const GUIDED_SMALL_ONE_IN: u32 = 4;
@@ -101,7 +101,7 @@ impl Bench {
         interrupt: &Interrupt,
     ) -> anyhow::Result<General> {
         let (parts, session) = (parts::of(&config.generator), &self.session);
-        if parts.is_empty() || !config.ladder {
+        if parts.is_empty() || !config.screens {
             return Ok(General::default());
         }
         let target = session.target.screening(interrupt).solver();
@@ -126,7 +126,7 @@ impl Bench {
         Ok(general)
     }
 
-    /// The screening of a new run with a ladder, whose earlier runs have tried so many small
+    /// The screening of a new run, whose earlier runs have tried so many small
     /// scripts.
     pub(crate) fn calibrated(
         &self,
@@ -151,7 +151,13 @@ impl Bench {
             scheduled,
             unknown_counts: self.session.setting().has_versions,
             compares_work: variant.is_work() || ranks_by_difference,
-            ladder: Rungs::calibrated(target, references, &scripts, config.limit, interrupt)?,
+            limits: ScreeningLimits::calibrated(
+                target,
+                references,
+                &scripts,
+                config.limit,
+                interrupt,
+            )?,
         })
     }
 
@@ -166,7 +172,7 @@ impl Bench {
         if config.variant.takes_any_theory() { slots.div_ceil(GUIDED_SMALL_ONE_IN) } else { slots }
     }
 
-    /// Lets it evaluate by the run's ladder, if there is one.
+    /// Lets it screen scripts, if the run does.
     pub(crate) fn screening(self, config: &RunConfig, interrupt: &Interrupt) -> Self {
         if config.screening.is_some() {
             // Now, so that the user learns at the start which solver gets no fork server.
@@ -249,15 +255,15 @@ impl Bench {
         code
     }
 
-    /// Runs the solvers on a script, by the ladder if there is one.
+    /// Runs the solvers on a script, with screening if the run screens.
     fn run(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         is_known: bool,
         interrupt: &Interrupt,
     ) -> Result<Screened, EvaluateError> {
         let Some(screening) = self.screening else {
-            return self.evaluator.screen(individual, is_known, interrupt);
+            return self.evaluator.screen(bred, is_known, interrupt);
         };
         let (target, references) = (
             self.session.target.screening(interrupt).solver(),
@@ -270,10 +276,10 @@ impl Bench {
             (false, true) => Comparing::Costly,
             (false, false) => Comparing::Never,
         };
-        Ladder {
+        Screener {
             target,
             references,
-            rungs: screening.ladder,
+            limits: screening.limits,
             has_versions: screening.unknown_counts,
             comparing,
             reads_counters,
@@ -281,10 +287,10 @@ impl Bench {
             breakpoints: self.breakpoints.as_ref(),
             observe: &self.evaluator.observe,
         }
-        .climb(individual, is_known, interrupt)
+        .screen(bred, is_known, interrupt)
     }
 
-    /// These solvers as the source of a campaign's evaluations.
+    /// These solvers as the source of a run's evaluations.
     pub(crate) fn source<'a>(
         &'a self,
         config: &RunConfig,
@@ -311,29 +317,26 @@ impl Bench {
 impl Evaluate for Bench {
     fn observe(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         interrupt: &Interrupt,
     ) -> Result<Observation, EvaluateError> {
-        Ok(self.screen(individual, false, interrupt)?.observation)
+        Ok(self.screen(bred, false, interrupt)?.observation)
     }
 
     fn screen(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         is_known: bool,
         interrupt: &Interrupt,
     ) -> Result<Screened, EvaluateError> {
-        let mut screened = self.run(individual, is_known, interrupt)?;
+        let mut screened = self.run(bred, is_known, interrupt)?;
         let observation = &mut screened.observation;
-        let slow_after = self.screening.map_or(self.limit(), |it| it.ladder.first);
+        let slow_after = self.screening.map_or(self.limit(), |it| it.limits.first);
         let is_slow = ran_out(&observation.target, slow_after)
             && is_quick(&observation.reference, self.limit());
         if self.traces_names && is_slow && !is_known {
-            let names = self.evaluator.observe.names(
-                &individual.script,
-                &self.evaluator.target,
-                interrupt,
-            )?;
+            let names =
+                self.evaluator.observe.names(&bred.script, &self.evaluator.target, interrupt)?;
             observation.trace = names.trace;
             observation.solver_seconds += names.cpu_seconds;
         }

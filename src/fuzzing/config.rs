@@ -29,7 +29,7 @@ use crate::defects::known;
 use crate::defects::oracle::model_search;
 use crate::defects::reports::Conditions;
 use crate::defects::store::Setting;
-use crate::fuzzing::screen::Rungs;
+use crate::fuzzing::screen::ScreeningLimits;
 use crate::fuzzing::search::Variant;
 use crate::fuzzing::search::design::{Blocks, Scripts};
 use msf_smt::generator::{self, general::parts};
@@ -50,8 +50,8 @@ pub(crate) struct RunConfig {
     pub(crate) instrumented: Option<String>,
     /// The variant of the search.
     pub(crate) variant: Variant,
-    /// Whether scripts go through the ladder of limits.
-    pub(crate) ladder: bool,
+    /// Whether scripts are screened.
+    pub(crate) screens: bool,
     /// The master seed.
     pub(crate) seed: u64,
     /// Population size, 1 or more.
@@ -100,7 +100,7 @@ pub(crate) struct RunConfig {
     pub(crate) added: Added,
     /// What the solvers accept; none until they were asked.
     pub(crate) resolved: Option<Resolved>,
-    /// None without a ladder, and until that is calibrated.
+    /// None without screening, and until that is calibrated.
     pub(crate) screening: Option<Screening>,
 }
 
@@ -156,7 +156,7 @@ impl RunConfig {
             further_references: options.further_references.unwrap_or_default(),
             instrumented: options.instrumented,
             variant,
-            ladder: options.ladder.unwrap_or(variant.screens()),
+            screens: options.screens.unwrap_or(variant.screens()),
             seed: options.seed.unwrap_or(0),
             population,
             crossover: fraction("crossover", options.crossover.unwrap_or(CROSSOVER))?,
@@ -209,8 +209,8 @@ impl RunConfig {
     /// Refuses options of a new run that do not fit together.
     pub(crate) fn check_new(&self) -> anyhow::Result<()> {
         let RunConfig { variant, generator, .. } = self;
-        if variant.needs_ladder() {
-            ensure!(self.ladder, "--variant {variant} needs screening: leave out --no-ladder");
+        if variant.needs_screening() {
+            ensure!(self.screens, "--variant {variant} needs screening: leave out --no-ladder");
             ensure!(
                 *variant != Variant::Smallest
                     || !(parts::is_scheduled(generator) || generator::is_of_swarm(generator)),
@@ -223,7 +223,7 @@ impl RunConfig {
             model_search::NAME
         );
         ensure!(
-            self.ladder || self.further_references.is_empty(),
+            self.screens || self.further_references.is_empty(),
             "only a search that screens asks several references: name one, or leave out --variant \
              and --no-ladder"
         );
@@ -233,7 +233,7 @@ impl RunConfig {
              --variant {variant}"
         );
         ensure!(
-            self.ladder || generator::logic_of(generator).is_some(),
+            self.screens || generator::logic_of(generator).is_some(),
             "--generator {generator} needs the variant corpus, diverse or work, without \
              --no-ladder"
         );
@@ -307,7 +307,7 @@ impl RunConfig {
         self.screening.is_some() && self.variant.screens()
     }
 
-    /// Whether it has a ladder, and its reference is another version of the target.
+    /// Whether it screens, and its reference is another version of the target.
     pub(crate) fn has_versions(&self) -> bool {
         self.screening.is_some_and(|it| it.unknown_counts)
     }
@@ -319,12 +319,12 @@ impl RunConfig {
         wants && !self.searches_only_templates()
     }
 
-    /// The calibrated limits of the ladder, if the run has one.
-    pub(crate) fn rungs(&self) -> Option<Rungs> {
-        self.screening.map(|it| it.ladder)
+    /// The calibrated limits of screening, if the run screens.
+    pub(crate) fn screening_limits(&self) -> Option<ScreeningLimits> {
+        self.screening.map(|it| it.limits)
     }
 
-    /// Whether the ladder counts the work of both solvers.
+    /// Whether screening counts the work of both solvers.
     pub(crate) fn compares_work(&self) -> bool {
         self.screening.is_some_and(|it| it.compares_work)
     }
@@ -336,10 +336,10 @@ impl RunConfig {
     }
 
     /// The CPU time after which a target's timeout beside a quick reference makes a candidate. With
-    /// a ladder, such a run went on past the first limit, and a limit of work may have ended it
+    /// screening, such a run went on past the first limit, and a limit of work may have ended it
     /// before the last.
     pub(crate) fn slow_after(&self) -> Duration {
-        self.rungs().map_or(self.limit, |rungs| rungs.first)
+        self.screening_limits().map_or(self.limit, |limits| limits.first)
     }
 
     /// The TOML of `config.toml`.

@@ -1,19 +1,30 @@
-//! The ladder of limits: a script gets more solver time only while it may still be a candidate.
+//! Screening: a script gets more solver time only while it may still be a candidate.
 //!
 //! 1. The target runs briefly. Most scripts end here, and our evaluator checks the model of a
 //!    `sat`.
 //! 2. If the target is not quick, it is paused and the references are asked. They also check a
 //!    share of its `unsat` answers.
 //! 3. If one of them answers, the target goes on to the last limit, and its stacks are sampled.
+//!
+//! For example, a run with a limit of 2 s may screen with a first limit of 30 ms and a last one of
+//! 250 ms:
+//!
+//! ```text
+//! target               reference    result
+//! `sat` after 8 ms     not needed   no candidate: it ends in step 1
+//! paused at 30 ms      no answer    no candidate: the script is hard for both
+//! `sat` after 90 ms    `sat`        no candidate: it ends in step 3
+//! no answer at 250 ms  `sat`        a candidate
+//! ```
 
-mod rungs;
+mod limits;
 mod target;
 
 use std::cell::OnceCell;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
-pub(crate) use rungs::Rungs;
+pub(crate) use limits::ScreeningLimits;
 use target::TargetRun;
 
 use crate::defects::explain::record_samples;
@@ -23,7 +34,7 @@ use crate::defects::oracle::prover::Question;
 use crate::defects::oracle::references::References;
 use crate::defects::oracle::suspicion::Suspicion;
 use msf_solvers::evaluate::behaviour::Behaviour;
-use msf_solvers::evaluate::individual::{Individual, Observation, Screened, Timed};
+use msf_solvers::evaluate::evaluation::{BredScript, Observation, Screened, Timed};
 use msf_solvers::evaluate::runtime::is_valid;
 use msf_solvers::evaluate::written::text_for;
 use msf_solvers::evaluate::{EvaluateError, Observe, Observed};
@@ -52,14 +63,14 @@ const ADVANCE_MICROSECONDS: f64 = 20e6;
 const BREAKPOINT_SECONDS: f64 = 40e-6;
 const NEGLIGIBLE: f64 = 0.1;
 
-/// Evaluates scripts by the ladder.
+/// Evaluates scripts by screening them.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Ladder<'a> {
+pub(crate) struct Screener<'a> {
     /// The form of the target that screens.
     pub(crate) target: &'a Solver,
     /// The form of the references that screens.
     pub(crate) references: &'a References,
-    pub(crate) rungs: Rungs,
+    pub(crate) limits: ScreeningLimits,
     /// Whether the reference is another version of the target. It is then asked where the target
     /// gives up.
     pub(crate) has_versions: bool,
@@ -84,7 +95,7 @@ pub(crate) enum Comparing {
     Costliest,
 }
 
-/// Where the solver time of a run's ladder went, in microseconds.
+/// Where the solver time of a run's screening went, in microseconds.
 #[derive(Debug, Default)]
 pub(crate) struct Account {
     all: AtomicU64,
@@ -108,19 +119,19 @@ impl Account {
 /// The references' first answer, whose it is, and the CPU seconds of all that were asked.
 type Referred = (usize, Timed, f64);
 
-impl Ladder<'_> {
+impl Screener<'_> {
     /// Takes a script as far up as it stays interesting. One in which a known defect occurs does
     /// not go past the first step.
-    pub(crate) fn climb(
+    pub(crate) fn screen(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         is_known: bool,
         interrupt: &Interrupt,
     ) -> Result<Screened, EvaluateError> {
-        let Rungs { first, last, last_work, .. } = self.rungs;
+        let ScreeningLimits { first, last, last_work, .. } = self.limits;
         let referred = OnceCell::new();
         let goes_on = || {
-            let refer = || self.refer(individual, interrupt);
+            let refer = || self.refer(bred, interrupt);
             !is_known && is_answered(Some(referred.get_or_init(refer)))
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
@@ -132,7 +143,7 @@ impl Ladder<'_> {
             breakpoints: None,
             is_sampled: true,
         };
-        let run_target = |step| target::run(self.target, &individual.script, step, interrupt);
+        let run_target = |step| target::run(self.target, &bred.script, step, interrupt);
 
         let mut run = run_target(target::Step { breakpoints: self.breakpoints, ..step })?;
         let mut of_other_runs = 0.0;
@@ -160,15 +171,15 @@ impl Ladder<'_> {
             run = run_target(target::Step { is_sampled: false, ..step })?;
         }
 
-        let is_open = is_beyond_judgement(&individual.script);
+        let is_open = is_beyond_judgement(&bred.script);
         if is_open && matches!(run.timed.answer, Answer::InvalidModel(_)) {
             run.timed.answer = Answer::Sat;
         }
-        let is_sampled = individual.fingerprint.is_multiple_of(SAMPLED_ONE_IN);
+        let is_sampled = bred.fingerprint.is_multiple_of(SAMPLED_ONE_IN);
         // All of generation 0, so that a reference which refuses everything is noticed.
         let wants_reference = match run.timed.answer {
             Answer::Timeout | Answer::MemoryOut => !is_known,
-            _ if individual.generation == 0 => true,
+            _ if bred.generation == 0 => true,
             Answer::Unknown(_) => self.has_versions && !is_known,
             _ if is_open => false,
             // Two versions of a solver share most wrong answers.
@@ -178,12 +189,11 @@ impl Ladder<'_> {
         };
         let mut referred = referred.into_inner();
         let (behaviour, of_comparison) = if self.comparing != Comparing::Never && !is_known {
-            self.compare(individual, &run, &mut referred, interrupt)?
+            self.compare(bred, &run, &mut referred, interrupt)?
         } else {
             Default::default()
         };
-        let referred =
-            referred.or_else(|| wants_reference.then(|| self.refer(individual, interrupt)));
+        let referred = referred.or_else(|| wants_reference.then(|| self.refer(bred, interrupt)));
         let (answered_by, mut reference, of_references) =
             referred.transpose()?.unwrap_or((0, Timed::skipped(), 0.0));
         // Tables and pages show each such pair of answers as a wrong one.
@@ -194,11 +204,11 @@ impl Ladder<'_> {
         }
         let is_given_up = run.timed.answer == Answer::Timeout && !reference.answer.is_solved();
         if run.timed.answer == Answer::Timeout && !is_given_up && run.samples.is_empty() {
-            of_other_runs += self.sample_new_process(individual, &mut run.samples, interrupt)?;
+            of_other_runs += self.sample_new_process(bred, &mut run.samples, interrupt)?;
         }
         let Observed { coverage, trace, cpu_seconds: observed } =
             if is_valid(&run.timed) && !is_given_up {
-                self.observe.run(&individual.script, self.target, interrupt)?
+                self.observe.run(&bred.script, self.target, interrupt)?
             } else {
                 Observed::default()
             };
@@ -221,7 +231,7 @@ impl Ladder<'_> {
     /// CPU seconds of that.
     fn sample_new_process(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         samples: &mut String,
         interrupt: &Interrupt,
     ) -> Result<f64, EvaluateError> {
@@ -230,8 +240,8 @@ impl Ladder<'_> {
             return Ok(0.0);
         }
 
-        let text = text_for(&individual.script, self.target).unwrap_or_default();
-        let recorded = record_samples(self.target, &text, self.rungs.last, interrupt);
+        let text = text_for(&bred.script, self.target).unwrap_or_default();
+        let recorded = record_samples(self.target, &text, self.limits.last, interrupt);
         let Ok((run, recorded)) = recorded.map_err(failure)? else {
             is_unsampleable.store(true, Ordering::Relaxed);
             return Ok(0.0);
@@ -246,7 +256,7 @@ impl Ladder<'_> {
     /// took. An answer stands in for the references' if they were not asked yet.
     fn compare(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         run: &TargetRun,
         referred: &mut Option<Result<Referred, EvaluateError>>,
         interrupt: &Interrupt,
@@ -255,7 +265,7 @@ impl Ladder<'_> {
         // double its cost.
         let cost = match run.counted_work() {
             Some(work) => work as f64 / LEAST_WORK as f64,
-            None => 2.0 * run.timed.cpu_seconds / self.rungs.first.as_secs_f64(),
+            None => 2.0 * run.timed.cpu_seconds / self.limits.first.as_secs_f64(),
         };
         let is_solved = run.timed.answer.is_solved();
         let may_be_parent = is_solved && cost >= self.account.bound_of_comparisons();
@@ -263,7 +273,7 @@ impl Ladder<'_> {
             _ if self.comparing == Comparing::Costliest && !may_be_parent => false,
             _ if run.counted_work().is_none() && share_of_breakpoints(run) > NEGLIGIBLE => false,
             // A quick script has been referred only because of breakpoints.
-            Some(referred) if run.timed.cpu_seconds >= self.rungs.first.as_secs_f64() => {
+            Some(referred) if run.timed.cpu_seconds >= self.limits.first.as_secs_f64() => {
                 matches!(
                     referred,
                     Ok((0, timed, _))
@@ -277,10 +287,10 @@ impl Ladder<'_> {
             return Ok((Behaviour::new(None, &run.counters), 0.0));
         };
         // A reference that needs much longer than the target shows no difference worth following.
-        let limit = Duration::from_secs_f64(1.5 * run.timed.cpu_seconds).max(self.rungs.first / 2);
+        let limit = Duration::from_secs_f64(1.5 * run.timed.cpu_seconds).max(self.limits.first / 2);
         let other = target::run(
             reference,
-            &individual.script,
+            &bred.script,
             target::Step { limit, counts: self.reads_counters, ..target::Step::default() },
             interrupt,
         )?;
@@ -295,13 +305,9 @@ impl Ladder<'_> {
         Ok((Behaviour::new(both, &run.counters), seconds))
     }
 
-    fn refer(
-        &self,
-        individual: &Individual,
-        interrupt: &Interrupt,
-    ) -> Result<Referred, EvaluateError> {
-        let limit = self.reference_limit(individual);
-        let question = Question::new(&individual.script, limit);
+    fn refer(&self, bred: &BredScript, interrupt: &Interrupt) -> Result<Referred, EvaluateError> {
+        let limit = self.reference_limit(bred);
+        let question = Question::new(&bred.script, limit);
         let (index, reply, seconds) =
             self.references.first_answer(&question, interrupt).map_err(failure)?;
         Ok((index, reply.timed, seconds))
@@ -309,13 +315,13 @@ impl Ladder<'_> {
 
     /// A reference that answers most scripts gets all that a candidate allows. One that does not
     /// would take most of the time.
-    fn reference_limit(&self, individual: &Individual) -> Duration {
-        let Rungs { reference_short: short, reference_long: long, .. } = self.rungs;
+    fn reference_limit(&self, bred: &BredScript) -> Duration {
+        let ScreeningLimits { reference_short: short, reference_long: long, .. } = self.limits;
         let [all, wasted] =
             [&self.account.all, &self.account.wasted].map(|time| time.load(Ordering::Relaxed));
         match () {
-            () if individual.generation == 0 || wasted <= all / WASTE_ONE_IN => long,
-            () if individual.script.tokens() <= SMALL_TOKENS => long.min(2 * short),
+            () if bred.generation == 0 || wasted <= all / WASTE_ONE_IN => long,
+            () if bred.script.tokens() <= SMALL_TOKENS => long.min(2 * short),
             () => short,
         }
     }

@@ -7,8 +7,8 @@ use std::path::Path;
 use serde::Deserialize;
 
 use crate::fuzzing::config::{Added, RunConfig, RunOptions, Screening};
-use crate::fuzzing::record::check_ladder;
-use crate::fuzzing::screen::Rungs;
+use crate::fuzzing::record::check_screening;
+use crate::fuzzing::screen::ScreeningLimits;
 use crate::fuzzing::search::Variant;
 use msf_support::storage::{RecordError, names};
 
@@ -26,7 +26,8 @@ struct ScreeningFile {
     scheduled: bool,
     unknown_counts: bool,
     compares_work: bool,
-    ladder: Option<Rungs>,
+    #[serde(rename = "ladder")]
+    limits: Option<ScreeningLimits>,
 }
 
 /// The options in a TOML file. Those of a run's `config.toml` include what format 4 kept beside it.
@@ -43,15 +44,15 @@ pub(crate) fn read_config(root: &Path) -> Result<RunConfig, RecordError> {
     let path = root.join(names::CONFIG);
     let options = RunOptions::read(&path).map_err(|error| RecordError::damaged(&path, error))?;
     let config = config_of_run(options, root)?;
-    check_ladder(&config, root).map(|()| config)
+    check_screening(&config, root).map(|()| config)
 }
 
-/// The same from the options in its `config.toml`, for readers that do not need the ladder.
+/// The same from the options in its `config.toml`, for readers that do not need screening.
 pub(crate) fn config_of_run(options: RunOptions, root: &Path) -> Result<RunConfig, RecordError> {
     let path = root.join(names::CONFIG);
     let options = add_screening_file(options, root)?;
-    // Earlier formats have no key `ladder`, and their `diverse` may have run without one.
-    let options = RunOptions { ladder: Some(options.screening.is_some()), ..options };
+    // Earlier formats have no key `ladder`, and their `diverse` may have run without screening.
+    let options = RunOptions { screens: Some(options.screening.is_some()), ..options };
     RunConfig::resolve(options).map_err(|error| RecordError::damaged(&path, error))
 }
 
@@ -67,27 +68,27 @@ fn add_screening_file(options: RunOptions, root: &Path) -> Result<RunOptions, Re
     };
     let file: ScreeningFile =
         toml::from_str(&text).map_err(|why| RecordError::damaged(&path, why))?;
-    let screening = |ladder| Screening {
+    let screening = |limits| Screening {
         small_slots: file.small_slots,
         small_skipped: file.small_skipped,
         scheduled: file.scheduled,
         unknown_counts: file.unknown_counts,
         compares_work: file.compares_work,
-        ladder,
+        limits,
     };
     Ok(RunOptions {
         variant: file
             .variant
             .filter(|_| options.variant == Some(Variant::Diverse))
             .or(options.variant),
-        ladder: file
-            .ladder
+        screens: file
+            .limits
             .map(|_| true)
             .filter(|_| !options.variant.is_some_and(Variant::screens))
-            .or(options.ladder),
+            .or(options.screens),
         further_references: Some(file.further_references),
         added: Some(Added { objectives: file.objectives, ..Added::default() }),
-        screening: file.ladder.map(screening),
+        screening: file.limits.map(screening),
         ..options
     })
 }

@@ -9,11 +9,11 @@ pub(crate) use replay::replay;
 pub(crate) use resume::upgrade_checkpoint;
 
 use super::store::complete_store;
-use crate::fuzzing::campaign::{Campaign, CampaignError, Report};
+use crate::fuzzing::run::{FuzzRun, FuzzRunError, Report};
 
-/// Runs a campaign with all candidates that its folder has.
-pub(crate) fn run_campaign(campaign: Campaign<'_>) -> Result<Report, CampaignError> {
-    let root = campaign.recorder.directory().root();
-    let store = complete_store(root, campaign.read_store()?, &campaign.store_setting())?;
-    campaign.run(store)
+/// Runs a search with all candidates that its folder has.
+pub(crate) fn run_with_candidates(fuzz_run: FuzzRun<'_>) -> Result<Report, FuzzRunError> {
+    let root = fuzz_run.recorder.directory().root();
+    let store = complete_store(root, fuzz_run.read_store()?, &fuzz_run.store_setting())?;
+    fuzz_run.run(store)
 }

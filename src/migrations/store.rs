@@ -16,9 +16,7 @@ use crate::defects::reports::candidate::{
 };
 use crate::defects::reports::expenses::{Expense, Purpose};
 use crate::defects::reports::{Evidence, Member, PatternReport};
-use crate::defects::store::views::{
-    CLUSTERS, CONFIRMATION, CONFIRMED, INSTANCE, JSON, REPORT, RUNS,
-};
+use crate::defects::store::views::{CLUSTERS, CONFIRMATION, CONFIRMED, JSON, REPORT, RUNS, SCRIPT};
 use crate::defects::store::{
     Dismissal, Event, Explained, Fact, Folder, Form, Found, Judgement, LearnedPattern, Reduced,
     Setting, Signature, Store, Stored,
@@ -32,7 +30,8 @@ use msf_support::storage::{RecordError, names, read_json};
 #[derive(Deserialize)]
 struct ListedDefect {
     number: usize,
-    instance: String,
+    #[serde(rename = "instance")]
+    script: String,
     members: Vec<Member>,
     pattern: Option<PatternReport>,
 }
@@ -97,11 +96,11 @@ fn from_folders(
     let wholes =
         store.entries().iter().enumerate().filter(|(_, entry)| entry.found.part_of.is_none());
     let mut ids: BTreeMap<_, _> =
-        wholes.filter_map(|(id, it)| Some((it.found.individual.clone()?, id))).collect();
+        wholes.filter_map(|(id, it)| Some((it.found.bred_as.clone()?, id))).collect();
     for (path, record) in &folders {
-        let individual = (record.id, record.class.clone());
-        let Some(&whole) = ids.get(&individual) else {
-            ids.insert(individual, add_folder(&mut store, path, record)?);
+        let bred_as = (record.id, record.class.clone());
+        let Some(&whole) = ids.get(&bred_as) else {
+            ids.insert(bred_as, add_folder(&mut store, path, record)?);
             continue;
         };
         if store.entries()[whole].search.is_none() {
@@ -136,18 +135,18 @@ fn add_folder(
     folder: &Path,
     record: &DefectRecord,
 ) -> Result<usize, RecordError> {
-    let file = folder.join(INSTANCE);
+    let file = folder.join(SCRIPT);
     let (text, path) =
         (fs::read_to_string(&file).map_err(RecordError::read(&file))?, file.display().to_string());
     let script = parse(&text, &path, &ParseOptions { dialect: Some(store.setting().dialect) });
     let unreadable = script.as_ref().err().map(|error| Dismissal::Unfit(error.to_string()));
-    let (name, individual) = (folder_of(record).name(), Some((record.id, record.class.clone())));
+    let (name, bred_as) = (folder_of(record).name(), Some((record.id, record.class.clone())));
     let id = store.add(Found {
         name,
         path,
         text,
         script: Stored(script.unwrap_or_default()),
-        individual,
+        bred_as,
         ..Found::default()
     });
     store.note(id, Fact::Searched(Box::new(search_in(folder, record))));
@@ -312,7 +311,7 @@ fn from_list(store: &mut Store, folder: &Path) {
                 && limits == [ours.limit_seconds, ours.confirm_limit_seconds]
         });
         let Some(reported) =
-            script(store, &defect.instance).filter(|_| is_ours || confirmed.is_some())
+            script(store, &defect.script).filter(|_| is_ours || confirmed.is_some())
         else {
             continue;
         };

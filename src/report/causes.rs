@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use super::study::{Distinct, Run, Study};
-use crate::defects::reports::{CauseReport, Fold};
+use crate::defects::reports::{CauseReport, Doubt};
 use crate::defects::store::{OfRun, Signature, across_runs};
 use crate::fuzzing::record::format::DefectState;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
@@ -24,15 +24,15 @@ pub(super) struct Reported<'a> {
 }
 
 impl Reported<'_> {
-    pub(super) fn fold(&self) -> Option<Fold> {
-        self.cause?.folded
+    pub(super) fn doubt(&self) -> Option<Doubt> {
+        self.cause?.doubt
     }
 }
 
 /// Each cause, with the defects of all runs that found it.
 pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
     let mut defects: Vec<Reported<'_>> = study.runs().flat_map(of_run).collect();
-    defects.sort_by_key(|it| (it.fold(), it.cause.map(|cause| cause.rank)));
+    defects.sort_by_key(|it| (it.doubt(), it.cause.map(|cause| cause.rank)));
 
     let compared: Vec<_> = defects
         .iter()
@@ -51,7 +51,7 @@ pub(super) fn unconfirmed(study: &Study) -> impl Iterator<Item = Reported<'_>> {
         open.map(move |it| Reported {
             run,
             number: it.number,
-            script: &it.instance,
+            script: &it.script,
             folder: cluster(run, it),
             triaged: Some(it),
             cause: None,
@@ -76,17 +76,14 @@ fn of_run(run: &Run) -> Vec<Reported<'_>> {
         Reported { run, number, script, folder, triaged, cause, key }
     };
     if run.counts_by_triage {
-        return listed
-            .iter()
-            .map(|it| reported(it.number, &it.instance, cluster(run, it)))
-            .collect();
+        return listed.iter().map(|it| reported(it.number, &it.script, cluster(run, it))).collect();
     }
     let folders = run.defects.iter().filter(|it| it.record.state == DefectState::Confirmed);
     let mut defects: Vec<_> = folders
         .map(|it| {
             reported(
                 it.record.number as usize,
-                it.reduced.as_ref().unwrap_or(&it.instance),
+                it.reduced.as_ref().unwrap_or(&it.script),
                 it.folder.clone(),
             )
         })

@@ -3,7 +3,7 @@
 //! They need the library's private types, so `src/lib.rs` compiles them into its unit tests. They
 //! start no solver, and may run as threads of one process.
 
-mod campaign;
+mod runs;
 mod recorded;
 mod report_page;
 mod scripted;

@@ -310,7 +310,7 @@ fn hostile_text_in_a_record_stays_text() {
 }
 
 #[test]
-fn what_a_hunt_found_is_shown_with_its_instance_and_a_run_without_a_hunt_says_nothing_of_it() {
+fn what_a_hunt_found_is_shown_with_its_script_and_a_run_without_a_hunt_says_nothing_of_it() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
     make_run(&root, "default", 1);
@@ -342,7 +342,7 @@ fn what_a_hunt_found_is_shown_with_its_instance_and_a_run_without_a_hunt_says_no
     );
 }
 
-/// A triage of one run: a confirmed defect of two instances, and one that is probably the same.
+/// A triage of one run: a confirmed defect of two scripts, and one that is probably the same.
 fn add_triage(root: &Path) {
     let defect = |number: u32, confirmed: bool, like: serde_json::Value, members: &[&str]| {
         let members: Vec<_> =

@@ -12,14 +12,14 @@ use crate::defects::oracle::performance::{NotConfirmed, Reason, RunRow, Step, Ve
 use crate::defects::store::{
     Confirm, Dismissal, Entry, Fact, Form, Reduced, ScriptedExaminer, Setting, Work,
 };
-use crate::fuzzing::campaign::{
-    Campaign, CampaignError, Doing, Examiner, Extensions, Monitor, Pace, Progress, Report, Setup,
-    Source, restore,
-};
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Environment, GenerationRow, LineTable};
 use crate::fuzzing::record::{OBSERVATION_LOG, ObservationLog, Recorder, read_lines};
-use crate::migrations::{read_config, run_campaign};
+use crate::fuzzing::run::{
+    Doing, Examiner, Extensions, FuzzRun, FuzzRunError, Monitor, Pace, Progress, Report, Setup,
+    Source, restore,
+};
+use crate::migrations::{read_config, run_with_candidates};
 use msf_smt::generator::general::General;
 use msf_smt::generator::stringfuzz::Stringbreak;
 use msf_smt::generator::{Generator, Grammar, Parameters, StringGenerator, Swarm};
@@ -27,7 +27,7 @@ use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::coverage::{LineCounts, LineSlot};
-use msf_solvers::evaluate::individual::{Individual, Observation, Timed};
+use msf_solvers::evaluate::evaluation::{BredScript, Observation, Timed};
 use msf_solvers::evaluate::{Evaluate, EvaluateError};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
@@ -46,7 +46,7 @@ pub(crate) enum Fault {
     /// Nothing.
     #[default]
     None,
-    /// It panics on one individual of five.
+    /// It panics on one script of five.
     Panics,
     /// The reference refuses everything.
     Refuses,
@@ -80,10 +80,10 @@ fn timed(answer: Answer, cpu_seconds: f64) -> Timed {
 impl Evaluate for Scripted {
     fn observe(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         interrupt: &Interrupt,
     ) -> Result<Observation, EvaluateError> {
-        let draw = |purpose: u64| mix(individual.fingerprint as u64 ^ mix(purpose));
+        let draw = |purpose: u64| mix(bred.fingerprint as u64 ^ mix(purpose));
         let fraction = |purpose: u64| (draw(purpose) >> 11) as f64 / (1_u64 << 53) as f64;
         self.count.fetch_add(1, Ordering::Relaxed);
         std::thread::sleep(self.pause.mul_f64(fraction(0)));
@@ -129,10 +129,10 @@ impl Evaluate for Scripted {
 
     fn glance(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         interrupt: &Interrupt,
     ) -> Result<Observation, EvaluateError> {
-        let mut observation = self.observe(individual, interrupt)?;
+        let mut observation = self.observe(bred, interrupt)?;
         if observation.target.answer == Answer::Timeout {
             let solver_seconds = 1.25 + observation.reference.cpu_seconds;
             let target = timed(Answer::Timeout, 1.25);
@@ -157,10 +157,10 @@ pub(crate) fn lines() -> LineTable {
     }
 }
 
-/// A configuration, from TOML. It has no ladder, whose limits only real solvers can calibrate.
+/// A configuration, from TOML. It does not screen: only real solvers can calibrate the limits.
 pub(crate) fn config(toml: &str) -> RunConfig {
     let asked: RunOptions = toml::from_str(toml).expect("options");
-    RunConfig::resolve(RunOptions { ladder: Some(false), ..asked }).expect("configuration")
+    RunConfig::resolve(RunOptions { screens: Some(false), ..asked }).expect("configuration")
 }
 
 /// A confirmation's run that takes no time. Confirmations get a share of the elapsed time, and a
@@ -323,12 +323,12 @@ fn unchanged(entry: &Entry) -> Form {
 }
 
 /// Runs from generation 0 in a new folder.
-fn begin(root: &Path, setup: Setup<'_>) -> Result<Report, CampaignError> {
+fn begin(root: &Path, setup: Setup<'_>) -> Result<Report, FuzzRunError> {
     let directory = RunDirectory::create(root)?;
     let environment = environment(setup.pool.current_num_threads());
     let recorder = Recorder::begin(directory, setup.config, &environment, setup.lines, &[])?;
 
-    run_campaign(Campaign::new(setup, recorder))
+    run_with_candidates(FuzzRun::new(setup, recorder))
 }
 
 /// A new run.
@@ -336,7 +336,7 @@ pub(crate) fn run(
     root: &Path,
     config: &RunConfig,
     options: &Options<'_>,
-) -> Result<Report, CampaignError> {
+) -> Result<Report, FuzzRunError> {
     with_solvers(config, options, &scripted(options), |source| {
         with_setup(config, options, source, &lines(), |setup| begin(root, setup))
     })
@@ -347,7 +347,7 @@ pub(crate) fn resume(
     root: &Path,
     settings: &str,
     options: &Options<'_>,
-) -> Result<Report, CampaignError> {
+) -> Result<Report, FuzzRunError> {
     resume_counting(root, settings, options).map(|(report, _)| report)
 }
 
@@ -356,7 +356,7 @@ pub(crate) fn resume_counting(
     root: &Path,
     settings: &str,
     options: &Options<'_>,
-) -> Result<(Report, u32), CampaignError> {
+) -> Result<(Report, u32), FuzzRunError> {
     let directory = RunDirectory::open(root)?;
     let asked: RunOptions = toml::from_str(settings).expect("options");
     let config = asked.resuming(&read_config(root)?).expect("a change that is allowed");
@@ -369,7 +369,7 @@ pub(crate) fn resume_counting(
             let checkpoint = checkpoint.unwrap_or_default();
             let state = restore::resumed(checkpoint.as_ref(), &setup, &mut recorder)?;
 
-            run_campaign(Campaign::in_state(setup, recorder, state))
+            run_with_candidates(FuzzRun::in_state(setup, recorder, state))
         })
     })?;
     Ok((report, evaluate.count.into_inner()))
@@ -380,7 +380,7 @@ pub(crate) fn replay(
     root: &Path,
     out: &Path,
     options: &Options<'_>,
-) -> Result<Report, CampaignError> {
+) -> Result<Report, FuzzRunError> {
     let config = read_config(root)?;
     let lines = read_lines(root)?;
     let log = ObservationLog::read(&root.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
@@ -433,7 +433,7 @@ struct Quiet;
 
 impl Monitor for Quiet {
     fn job(&self, _: usize, _: Doing) {}
-    fn evaluated(&self, _: &msf_solvers::evaluate::individual::Evaluated, _: &Progress) {}
+    fn evaluated(&self, _: &msf_solvers::evaluate::evaluation::Evaluated, _: &Progress) {}
     fn generation(&self, _: &GenerationRow, _: &Progress) {}
     fn confirmation(&self, _: u32, _: Option<&str>) {}
 }

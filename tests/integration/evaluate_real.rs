@@ -8,7 +8,7 @@ use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::printer::{self, PrintOptions};
 use msf_solvers::coverage::read_data_folder;
 use msf_solvers::evaluate::complexity::complexity;
-use msf_solvers::evaluate::individual::{Observation, Timed};
+use msf_solvers::evaluate::evaluation::{Observation, Timed};
 use msf_solvers::evaluate::{Evaluator, Fusion, Instrumented, Observe, runtime};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;

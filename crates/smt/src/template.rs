@@ -3,6 +3,14 @@
 //!
 //! Templates know nothing of sorts, so they cover every command and theory. An edit changes words,
 //! and the parser says whether the result is still a script.
+//!
+//! For example, with brackets around the words that are repeated:
+//!
+//! ```text
+//! template  (assert (distinct x [ (+ y i) ]))
+//! n = 1     (assert (distinct x (+ y 0)))
+//! n = 3     (assert (distinct x (+ y 0) (+ y 1) (+ y 2)))
+//! ```
 
 // A module uses only those above it.
 mod word;

@@ -1,4 +1,4 @@
-//! Work on one instance whose panic must not end the work on the others.
+//! Work on one script whose panic must not end the work on the others.
 
 use std::any::Any;
 use std::cell::{Cell, RefCell};

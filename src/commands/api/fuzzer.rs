@@ -1,4 +1,4 @@
-//! A campaign with the defaults of the command line.
+//! A run with the defaults of the command line.
 
 use std::num::NonZeroUsize;
 use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -8,9 +8,9 @@ use std::time::Duration;
 use super::defect::{Defect, defects_in};
 use crate::commands::job::fuzz::{self, Afterwards, Asked, Course, known_texts};
 use crate::defects::store::import::Scope;
-use crate::fuzzing::campaign::{Extensions, Feedback, Sample};
 use crate::fuzzing::config::RunOptions;
 use crate::fuzzing::record::format::Summary;
+use crate::fuzzing::run::{Extensions, Feedback, Sample};
 use msf_smt::generator::Generator;
 use msf_smt::operator::mutation::Mutator;
 use msf_solvers::solver::process::Interrupt;
@@ -37,7 +37,7 @@ pub struct Fuzzer {
 impl UnwindSafe for Fuzzer {}
 impl RefUnwindSafe for Fuzzer {}
 
-/// What a campaign found.
+/// What a run found.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Outcome {
@@ -165,7 +165,7 @@ impl Fuzzer {
         Fuzzer { interrupt: interrupt.clone(), ..self }
     }
 
-    /// Runs the campaign, and records it in the new folder `out`. Progress goes to standard error.
+    /// Runs the search, and records it in the new folder `out`. Progress goes to standard error.
     ///
     /// # Errors
     /// A setting is wrong, a solver is missing, or results cannot be written.
@@ -173,7 +173,7 @@ impl Fuzzer {
         self.fuzz(|asked| Course::New(asked.with_defaults(), out.as_ref()))
     }
 
-    /// Resumes the campaign in the folder `run`. Only when to stop may differ from how it began.
+    /// Resumes the search in the folder `run`. Only when to stop may differ from how it began.
     ///
     /// # Errors
     /// As [`run`](Self::run).
@@ -181,7 +181,7 @@ impl Fuzzer {
         self.fuzz(|asked| Course::Resumed(asked, run.as_ref()))
     }
 
-    /// Repeats the campaign in the folder `run` on its recorded evaluations, without solvers, and
+    /// Repeats the search in the folder `run` on its recorded evaluations, without solvers, and
     /// records that in the new folder `out`. Of this builder's settings only the added objectives
     /// count, which must be those of the run.
     ///

@@ -1,4 +1,4 @@
-//! `fuzz`: one campaign — new, resumed, or replayed.
+//! `fuzz`: one run — new, resumed, or replayed.
 
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -14,11 +14,11 @@ use crate::commands::job::fuzz::{self as job, Afterwards, Asked, Course, known_t
 use crate::commands::job::place::first_free;
 use crate::defects::oracle::model_search;
 use crate::defects::store::import::Scope;
-use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::{
     ConfigError, ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings,
     Rescore, RunOptions, SMALL, TraceSettings,
 };
+use crate::fuzzing::run::Extensions;
 use crate::fuzzing::search::Variant;
 use crate::migrations::read_options;
 use msf_smt::generator;
@@ -258,7 +258,7 @@ impl Arguments {
             further_references: (!self.reference.is_empty()).then(|| self.reference.clone()),
             instrumented: self.instrumented.clone(),
             variant: self.variant,
-            ladder: (self.ladder || self.no_ladder).then_some(self.ladder),
+            screens: (self.ladder || self.no_ladder).then_some(self.ladder),
             seed: self.seed,
             population: self.pop,
             crossover: self.crossover,
@@ -359,7 +359,7 @@ impl Arguments {
         error
     }
 
-    /// Runs the campaign and prints its summary to `output`.
+    /// Runs the search and prints its summary to `output`.
     pub(crate) fn run(
         &self,
         interrupt: &Interrupt,

@@ -33,7 +33,7 @@ Examples:
 )]
 pub struct Args {
     #[command(subcommand)]
-    kind: Kind,
+    kind: ScriptKind,
     #[command(flatten)]
     batch: BatchArgs,
     /// The output dialect: smtlib-2.5 uses what Z3 4.8.10 and CVC4 1.6 both accept, smtlib-2.6 the
@@ -44,7 +44,7 @@ pub struct Args {
 
 /// The kinds of script. Those of `StringFuzz` are its generators, with its parameters and defaults.
 #[derive(Debug, clap::Subcommand)]
-enum Kind {
+enum ScriptKind {
     /// Random scripts of the string theory
     Strings(StringsArgs),
     /// Random scripts, each with its own choice of operators, variables and depth, or one of
@@ -156,45 +156,49 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 fn write_all(args: &Args) -> anyhow::Result<()> {
     let (batch, dialect) = (args.batch.batch(), args.dialect.unwrap_or(Dialect::SmtLib25));
     let recipe: &dyn Recipe = match &args.kind {
-        Kind::Unknown(words) if words.first().is_some_and(|word| word == SEEDS) => {
+        ScriptKind::Unknown(words) if words.first().is_some_and(|word| word == SEEDS) => {
             bail!(
                 "`fuzz --generator {SEEDS}` only mutates your scripts: `mulstringfuzz mutate` \
                  writes such mutants"
             )
         }
-        Kind::Unknown(words) if words.first().is_some_and(|word| word == GROWTH) => {
+        ScriptKind::Unknown(words) if words.first().is_some_and(|word| word == GROWTH) => {
             bail!(
                 "`fuzz --generator {GROWTH}` searches templates, which have no fixed size: \
                  `grow.py N` in the folder of a defect prints a script"
             )
         }
-        Kind::Listed(ListedKind::General(name)) => {
+        ScriptKind::Listed(ListedKind::General(name)) => {
             return write_general(&batch, args.dialect.unwrap_or(Dialect::SmtLib26), name);
         }
-        Kind::Paper => {
+        ScriptKind::Paper => {
             let fragment = fragment(dialect).restricted_to(&Stringbreak::operators());
             return write(&batch, dialect, &Stringbreak::new(&fragment));
         }
-        Kind::Unknown(words) => return Err(unknown::<Kind>("kind", "kinds", words)),
-        Kind::Strings(strings) => {
+        ScriptKind::Unknown(words) => return Err(unknown::<ScriptKind>("kind", "kinds", words)),
+        ScriptKind::Strings(strings) => {
             let generator = StringGenerator::new(strings.parameters(), &fragment(dialect));
             return write(&batch, dialect, &generator);
         }
-        Kind::Swarm => return write(&batch, dialect, &Swarm::new(&fragment(dialect), batch.seed)),
-        Kind::Small { generator, known } => return write_small(&batch, dialect, generator, known),
-        Kind::StringfuzzRandomText(text) => return write_texts(&batch, text),
-        Kind::Listed(ListedKind::Layered(preset, parameters)) => {
+        ScriptKind::Swarm => {
+            return write(&batch, dialect, &Swarm::new(&fragment(dialect), batch.seed));
+        }
+        ScriptKind::Small { generator, known } => {
+            return write_small(&batch, dialect, generator, known);
+        }
+        ScriptKind::StringfuzzRandomText(text) => return write_texts(&batch, text),
+        ScriptKind::Listed(ListedKind::Layered(preset, parameters)) => {
             // These logics are spelled alike in all dialects, but for the names of operators of
             // strings.
             let fragment = fragment(dialect).in_logic(preset.logic);
             return write(&batch, dialect, &Layered::new(preset, *parameters, &fragment)?);
         }
-        Kind::StringfuzzConcats(recipe) => recipe,
-        Kind::StringfuzzLengths(recipe) => recipe,
-        Kind::StringfuzzOverlaps(recipe) => recipe,
-        Kind::StringfuzzEquality(recipe) => recipe,
-        Kind::StringfuzzRegex(recipe) => recipe,
-        Kind::StringfuzzRandomAst(recipe) => recipe,
+        ScriptKind::StringfuzzConcats(recipe) => recipe,
+        ScriptKind::StringfuzzLengths(recipe) => recipe,
+        ScriptKind::StringfuzzOverlaps(recipe) => recipe,
+        ScriptKind::StringfuzzEquality(recipe) => recipe,
+        ScriptKind::StringfuzzRegex(recipe) => recipe,
+        ScriptKind::StringfuzzRandomAst(recipe) => recipe,
     };
     write(&batch, dialect, recipe.prepare(&fragment(dialect))?.as_ref())
 }

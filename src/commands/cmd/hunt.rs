@@ -1,4 +1,4 @@
-//! `hunt`: campaigns against wrong answers, models that do not hold, and crashes.
+//! `hunt`: searches for wrong answers, models that do not hold, and crashes.
 
 use std::io::Write;
 use std::num::NonZeroUsize;
@@ -13,7 +13,7 @@ use crate::commands::job::hunt::{self as job, HuntRequest};
 use crate::defects::hunt::choices::{Minimise, StrategyName};
 pub use crate::defects::hunt::parameters::StormParameters as StormArgs;
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::duration::parse_duration;
@@ -115,7 +115,7 @@ pub struct HuntArgs {
     pub time: Option<Duration>,
     /// Stop at the first finding of this kind
     #[arg(long, value_name = "KIND", value_enum, help_heading = STOP)]
-    pub until: Option<Kind>,
+    pub until: Option<FindingKind>,
     /// A folder for the findings; must not exist
     #[arg(
         long,
@@ -223,7 +223,7 @@ impl HuntArgs {
             check_sat_using: self.check_sat_using,
             out: self.out.clone(),
             resume: self.resume.clone(),
-            instances: self.instances,
+            scripts: self.instances,
             budget: self.budget,
             time: self.time,
             until: self.until,

@@ -1,4 +1,4 @@
-//! `matrix`: the same instances on many solvers, mostly versions of one.
+//! `matrix`: the same scripts on many solvers, mostly versions of one.
 
 use std::io::Write;
 use std::num::NonZeroUsize;

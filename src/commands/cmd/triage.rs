@@ -161,7 +161,7 @@ fn next(request: &TriageRequest, list: &List) -> Option<Offer> {
     (is_one_script && list.stopped.is_none()).then_some(perturbed)
 }
 
-/// Triages the instances, and prints the list of defects to `output`.
+/// Triages the scripts, and prints the list of defects to `output`.
 ///
 /// # Errors
 /// An input that cannot be read, a solver that is missing, or a result that cannot be written.

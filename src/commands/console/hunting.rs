@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::rows::{Row, per_second, seconds};
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use msf_support::number::counted;
 
 /// Rows of the panel.
@@ -14,12 +14,12 @@ pub(super) const ROWS: usize = 6;
 /// How a hunt stands.
 #[derive(Clone, Debug, Default)]
 pub struct HuntStatus {
-    /// Instances that have been asked about.
-    pub instances: u64,
+    /// Scripts that have been asked about.
+    pub scripts: u64,
     /// How many of them an earlier process asked about.
-    pub instances_before: u64,
+    pub scripts_before: u64,
     /// How many there are to be, if there is a bound.
-    pub most_instances: Option<u64>,
+    pub most_scripts: Option<u64>,
     /// The round, from 0.
     pub round: u32,
     /// Seeds that have had their turns in this round.
@@ -27,7 +27,7 @@ pub struct HuntStatus {
     /// All seeds.
     pub seeds: usize,
     /// Findings by kind: all, and how many different defects they are.
-    pub findings: BTreeMap<Kind, (u64, u64)>,
+    pub findings: BTreeMap<FindingKind, (u64, u64)>,
     /// Timeouts and refusals, by solver.
     pub solvers: BTreeMap<String, (u64, u64)>,
     /// The finding that is being made small, if one is.
@@ -82,12 +82,12 @@ impl HuntStatus {
     }
 
     fn asked(&self) -> Vec<String> {
-        let instances = match self.most_instances {
-            Some(most) => format!("{}/{most} scripts", self.instances),
-            None => counted(self.instances as usize, "script"),
+        let scripts = match self.most_scripts {
+            Some(most) => format!("{}/{most} scripts", self.scripts),
+            None => counted(self.scripts as usize, "script"),
         };
-        let new = self.instances.saturating_sub(self.instances_before);
-        vec![instances + &per_second(new, self.elapsed_here)]
+        let new = self.scripts.saturating_sub(self.scripts_before);
+        vec![scripts + &per_second(new, self.elapsed_here)]
     }
 
     fn progress(&self) -> Vec<String> {
@@ -98,7 +98,7 @@ impl HuntStatus {
         if self.findings.is_empty() {
             return vec!["no findings".to_owned()];
         }
-        let one = |(kind, (all, distinct)): (&Kind, &(u64, u64))| match all {
+        let one = |(kind, (all, distinct)): (&FindingKind, &(u64, u64))| match all {
             all if all == distinct => format!("{all} {kind}"),
             all => format!("{distinct} {kind} ({all} times)"),
         };
@@ -130,13 +130,14 @@ mod tests {
 
     fn status() -> HuntStatus {
         HuntStatus {
-            instances: 12_345,
-            instances_before: 345,
-            most_instances: Some(1_000_000),
+            scripts: 12_345,
+            scripts_before: 345,
+            most_scripts: Some(1_000_000),
             round: 1,
             turn: 4_000,
             seeds: 100_000,
-            findings: [(Kind::Crash, (12, 2)), (Kind::RefutationUnsoundness, (1, 1))].into(),
+            findings: [(FindingKind::Crash, (12, 2)), (FindingKind::RefutationUnsoundness, (1, 1))]
+                .into(),
             solvers: [("cvc5@1.2.0".to_owned(), (0, 0)), ("z3@5.4.1".to_owned(), (3, 1))].into(),
             minimising: None,
             elapsed: Duration::from_secs(600),
@@ -157,7 +158,7 @@ mod tests {
         now         running solvers
         ");
         let small = HuntStatus {
-            most_instances: None,
+            most_scripts: None,
             findings: BTreeMap::new(),
             solvers: BTreeMap::new(),
             time: None,
@@ -196,7 +197,7 @@ mod tests {
     fn large_numbers_stay_within_the_width() {
         let name = |number: u32| format!("z3@4.8.10 rewriter.flat=false smt.random_seed={number}");
         let status = HuntStatus {
-            instances: 1_234_567_890,
+            scripts: 1_234_567_890,
             solvers: (0..9).map(|number| (name(number), (123_456, 123_456))).collect(),
             minimising: Some(name(1).repeat(3)),
             budget_left: Some(Duration::from_secs(100 * 86_400 - 1)),

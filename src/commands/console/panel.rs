@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use super::rows::{Row, per_second, seconds};
-use crate::fuzzing::campaign::{Progress, Usage};
+use crate::fuzzing::run::{Progress, Usage};
 use msf_support::number::{self, counted, tallied};
 
 /// Rows of the panel.

@@ -10,7 +10,7 @@ use parking_lot::{Mutex, MutexGuard};
 use super::hunting::HuntStatus;
 use super::panel::{Activity, Shown, panel};
 use super::terminal::Terminal;
-use crate::fuzzing::campaign::{Progress, Usage};
+use crate::fuzzing::run::{Progress, Usage};
 use msf_support::stderr::say;
 
 /// How often the status is drawn again when nothing happens.

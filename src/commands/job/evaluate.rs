@@ -18,7 +18,7 @@ use crate::defects::results::scripts_at;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::coverage::{Archive, CoverageMap, CoverageTotals, Mode, reward};
-use msf_solvers::evaluate::individual::{Evaluated, Individual, Origin, Timed};
+use msf_solvers::evaluate::evaluation::{BredScript, Evaluated, Origin, Timed};
 use msf_solvers::evaluate::{Evaluator, Fusion, Instrumented, Observe, evaluate_batch, runtime};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
@@ -199,12 +199,12 @@ fn evaluate(
     pool: &rayon::ThreadPool,
     interrupt: &Interrupt,
 ) -> anyhow::Result<()> {
-    let individuals: Vec<Arc<Individual>> = (0..)
+    let scripts: Vec<Arc<BredScript>> = (0..)
         .zip(inputs)
-        .map(|(id, Input { file, script, .. })| individual(id, file, script))
+        .map(|(id, Input { file, script, .. })| bred_script(id, file, script))
         .collect();
-    evaluate_batch(evaluator, &individuals, pool, interrupt, &mut |evaluated| {
-        let Some(input) = inputs.get(evaluated.individual.id.0 as usize) else { return };
+    evaluate_batch(evaluator, &scripts, pool, interrupt, &mut |evaluated| {
+        let Some(input) = inputs.get(evaluated.bred.id.0 as usize) else { return };
         if let Some(entry) = entries.get_mut(input.index) {
             *entry = Some(Entry::Evaluated(Box::new(row_of(
                 &input.file,
@@ -235,11 +235,11 @@ fn evaluate(
     Ok(())
 }
 
-fn individual(id: u32, file: &Path, script: &Script) -> Arc<Individual> {
-    Arc::new(Individual {
+fn bred_script(id: u32, file: &Path, script: &Script) -> Arc<BredScript> {
+    Arc::new(BredScript {
         origin: Origin::Seed(file.display().to_string()),
         fingerprint: canonical_hash(script),
-        ..Individual::new(id, script.clone())
+        ..BredScript::new(id, script.clone())
     })
 }
 

@@ -1,9 +1,9 @@
-//! One campaign — begun, resumed, or replayed — and what comes after it: from settings to a run
+//! One search — begun, resumed, or replayed — and what comes after it: from settings to a run
 //! directory with its summary.
 
 pub(super) mod aftermath;
 mod afterwards;
-mod campaign;
+mod start;
 mod earlier;
 mod job_summary;
 pub(super) mod mark;
@@ -18,20 +18,20 @@ use std::path::{Path, PathBuf};
 
 use crate::commands::console::Console;
 use crate::defects::store::import::Scope;
-use crate::fuzzing::campaign::{Extensions, StopReason, Usage};
 use crate::fuzzing::record::format::Summary;
+use crate::fuzzing::run::{Extensions, StopReason, Usage};
 pub(crate) use afterwards::Afterwards;
-pub(crate) use campaign::{Asked, begin, resume};
 use msf_solvers::solver::process::Interrupt;
+pub(crate) use start::{Asked, begin, resume};
 
 /// What is to be done.
 #[derive(Debug)]
 pub(crate) enum Course<'a> {
-    /// A new campaign, recorded in a folder that does not exist.
+    /// A new run, recorded in a folder that does not exist.
     New(Asked<'a>, &'a Path),
-    /// The campaign in this folder goes on.
+    /// The run in this folder goes on.
     Resumed(Asked<'a>, &'a Path),
-    /// The campaign in `root` again on its recorded evaluations, recorded in `out`.
+    /// The search in `root` again on its recorded evaluations, recorded in `out`.
     Replayed { root: &'a Path, out: &'a Path, extensions: Extensions },
 }
 
@@ -65,7 +65,7 @@ pub(crate) fn scope_of(root: &Path) -> Scope {
     earlier::Earlier::read(root).unwrap_or_default().scope
 }
 
-/// Runs the campaign, then what comes after it; a replay is the campaign alone.
+/// Runs the search, then what comes after it; a replay is the search alone.
 ///
 /// # Errors
 /// When the user asks for what cannot be had, a solver is missing, or results cannot be written.
@@ -84,7 +84,7 @@ pub(crate) fn run<'a>(
             Course::New(asked, out) => begin(asked, out, interrupt, &console),
             Course::Resumed(asked, root) => resume(asked, root, interrupt, &console),
             Course::Replayed { root, out, extensions } => {
-                campaign::replay(root, out, &extensions, after.jobs.get(), interrupt, &console)
+                start::replay(root, out, &extensions, after.jobs.get(), interrupt, &console)
             }
         };
         Ok((report?, root, replayed))

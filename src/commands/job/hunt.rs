@@ -1,4 +1,4 @@
-//! A hunt, from what is asked for to what was found: campaigns against wrong answers, models that
+//! A hunt, from what is asked for to what was found: searches for wrong answers, models that
 //! do not hold, and crashes.
 
 mod defects;
@@ -89,7 +89,7 @@ impl Begun {
         let pool = msf_support::threads::thread_pool(args.jobs.get())?;
         let order = args.shuffle.then(|| seeds.shuffled(args.seed));
         let plan = Plan {
-            instances: args.instances(),
+            scripts: args.scripts(),
             budget: args.budget,
             until: args.until,
             order: order.as_deref(),
@@ -133,7 +133,7 @@ impl Begun {
         };
         if matches!(
             (&screening, &hunted),
-            (Screening::Ladder(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)
+            (Screening::Adaptive(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)
         ) {
             console.say(
                 "the hunt gave slower scripts up early, as timeouts; a new hunt with --limit \

@@ -17,7 +17,7 @@ use crate::defects::oracle::omissions::describe_queries_after_exit;
 use crate::defects::oracle::queries::NO_QUERY;
 pub(crate) use crate::defects::results::is_standard_input;
 use crate::fuzzing::config::{RunOptions, absolute};
-pub(crate) use logs::{split_file, split_instance};
+pub(crate) use logs::{split_file, split_script_file};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, detect, parse_lenient};
 use msf_smt::smtlib::script::Script;

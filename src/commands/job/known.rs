@@ -9,7 +9,7 @@ use super::recorded::read_store;
 use crate::defects::reports::growth::PROGRAM;
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::Scope;
-use crate::defects::store::views::INSTANCE;
+use crate::defects::store::views::SCRIPT;
 use crate::defects::store::{Store, import};
 use msf_support::storage::names::REDUCED;
 
@@ -34,8 +34,7 @@ fn add_parts(store: &mut Store, parts: &[Part], scope: Scope) -> anyhow::Result<
             // A hunt's scripts are not slow.
             PathKind::Hunt => {}
             // The script that a defect was found in may have a second cause.
-            PathKind::File if path.ends_with(INSTANCE) && path.with_file_name(REDUCED).exists() => {
-            }
+            PathKind::File if path.ends_with(SCRIPT) && path.with_file_name(REDUCED).exists() => {}
             PathKind::File => add_file(store, path)?,
             _ => match Store::read(path)? {
                 Some(other) => import::as_known(store, &other, path, scope),

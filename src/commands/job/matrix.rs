@@ -1,4 +1,4 @@
-//! A matrix: the same instances on many solvers, mostly versions of one.
+//! A matrix: the same scripts on many solvers, mostly versions of one.
 
 use std::collections::BTreeSet;
 use std::num::NonZeroUsize;
@@ -9,7 +9,7 @@ use anyhow::{bail, ensure};
 use parking_lot::Mutex;
 use serde::Serialize;
 
-use crate::commands::job::input::{read, split_instance, warn_of_escapes, with_query};
+use crate::commands::job::input::{read, split_script_file, warn_of_escapes, with_query};
 use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::provers;
 use crate::commands::job::users_script::Reader;
@@ -17,7 +17,7 @@ use crate::defects::matrix::{Cell, LeftOut, Matrix, Measure, Subject, Verdict};
 use crate::defects::oracle::omissions::describe_queries_after_exit;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
-use crate::defects::results::{Instance, instances_of};
+use crate::defects::results::{ScriptFile, script_files_of};
 use crate::report;
 use msf_smt::semantics::model;
 use msf_smt::smtlib::dialect::Dialect;
@@ -44,7 +44,7 @@ pub struct MatrixRequest {
     pub jobs: NonZeroUsize,
     /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png),
     /// how many defects each solver has (releases.csv, .svg, .png), and each run as it ends, with
-    /// --answers all of an instance together (runs.csv).
+    /// --answers all of a script together (runs.csv).
     pub out: Option<PathBuf>,
     /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
@@ -56,7 +56,8 @@ const RUNS: &str = "runs.csv";
 /// A row of that file.
 #[derive(Debug, Serialize)]
 struct RunRow {
-    instance: String,
+    #[serde(rename = "instance")]
+    name: String,
     solver: String,
     result: &'static str,
     seconds: f64,
@@ -130,16 +131,16 @@ fn measured(
     let failure = Mutex::new(None);
     let measure = if args.answers { Measure::Answers } else { Measure::Time };
     let matrix = interrupt.until(None, |halt| {
-        let on_run = |instance: &str, solver: &str, cell: &Cell| {
+        let on_run = |name: &str, solver: &str, cell: &Cell| {
             if cell.is_internal_error() {
-                tracing::warn!("internal error on {instance} for {solver}: {}", cell.detail);
-                keep_apart(args, subjects, instance, &cell.detail);
+                tracing::warn!("internal error on {name} for {solver}: {}", cell.detail);
+                keep_apart(args, subjects, name, &cell.detail);
             }
             let Cell { result, seconds, verdict, detail } = cell.clone();
-            tracing::info!(instance, solver, result, seconds, "run");
+            tracing::info!(instance = name, solver, result, seconds, "run");
             let Some(runs) = &runs else { return };
             let row = RunRow {
-                instance: instance.to_owned(),
+                name: name.to_owned(),
                 solver: solver.to_owned(),
                 result,
                 seconds,
@@ -160,19 +161,19 @@ fn measured(
     }
 }
 
-/// Keeps the script of an instance on which this program itself failed, if there is a folder for
+/// Keeps a script on which this program itself failed, if there is a folder for
 /// the result.
-fn keep_apart(args: &MatrixRequest, subjects: &[Subject], instance: &str, message: &str) {
+fn keep_apart(args: &MatrixRequest, subjects: &[Subject], name: &str, message: &str) {
     let Some(folder) = args.out.as_ref().map(|out| out.join(names::INTERNAL_ERRORS)) else {
         return;
     };
-    let Some(subject) = subjects.iter().find(|subject| subject.name == instance) else { return };
+    let Some(subject) = subjects.iter().find(|subject| subject.name == name) else { return };
     // One that cannot be printed has its file.
     let text = subject.script.to_text(Dialect::SmtLib26).unwrap_or_default();
     if let Err(error) =
-        internal_errors::keep(&folder, &internal_errors::file_name(instance), message, &text)
+        internal_errors::keep(&folder, &internal_errors::file_name(name), message, &text)
     {
-        tracing::warn!("the script of {instance} is not kept: {error}");
+        tracing::warn!("the script of {name} is not kept: {error}");
     }
 }
 
@@ -184,18 +185,18 @@ fn read_all(
 ) -> anyhow::Result<(Vec<Subject>, Vec<LeftOut>)> {
     for path in &args.defects {
         let words = "holds no scripts: it contains no .smt2 files";
-        ensure!(!instances_of(&[path])?.is_empty(), "{} {words}", path.display());
+        ensure!(!script_files_of(&[path])?.is_empty(), "{} {words}", path.display());
     }
     let (mut subjects, mut left_out) = (Vec::new(), Vec::new());
-    for instance in instances_of(&args.defects)?.into_iter().flat_map(split_instance) {
-        let reason = match read_subject(&instance, args.answers, reader) {
+    for script_file in script_files_of(&args.defects)?.into_iter().flat_map(split_script_file) {
+        let reason = match read_subject(&script_file, args.answers, reader) {
             Ok((subject, omission)) => {
                 subjects.push(subject);
                 omission
             }
             Err(error) => Some(format!("{error:#}")),
         };
-        left_out.extend(reason.map(|reason| LeftOut { instance: instance.name, reason }));
+        left_out.extend(reason.map(|reason| LeftOut { name: script_file.name, reason }));
     }
     match left_out.first() {
         Some(first) if subjects.is_empty() && !first.reason.ends_with(NO_QUERY) => {
@@ -208,14 +209,14 @@ fn read_all(
 /// Reads a script, and if it is wanted the assignment that a hunt has left beside it. One that
 /// cannot be read proves nothing. The script comes with what of its file is not run.
 fn read_subject(
-    instance: &Instance,
+    script_file: &ScriptFile,
     with_assignment: bool,
     reader: &Reader<'_>,
 ) -> anyhow::Result<(Subject, Option<String>)> {
-    let (file, text) = (instance.best(), read(&instance.best())?);
+    let (file, text) = (script_file.best(), read(&script_file.best())?);
     let script = reader.runnable(&file, &text)?.script;
     let script = if with_assignment { with_query(&file, script)? } else { script };
-    if instance.reduced.is_none() {
+    if script_file.reduced.is_none() {
         warn_of_escapes(&file, &text, "(set-info :smt-lib-version VERSION)");
     }
     let model_in = |path: &PathBuf| {
@@ -223,7 +224,8 @@ fn read_subject(
         let dialect = model::literal_dialect(&printed, &text);
         anyhow::Ok(model::read(&printed, &path.display().to_string(), &script, dialect)?)
     };
-    let assignment = match instance.assignment.as_ref().filter(|_| with_assignment).map(model_in) {
+    let assignment = match script_file.assignment.as_ref().filter(|_| with_assignment).map(model_in)
+    {
         Some(Err(error)) => {
             tracing::warn!(error = format!("{error:#}"), "the assignment is not used");
             None
@@ -231,7 +233,7 @@ fn read_subject(
         assignment => assignment.transpose()?,
     };
 
-    let subject = Subject { name: instance.name.clone(), script, assignment };
+    let subject = Subject { name: script_file.name.clone(), script, assignment };
     Ok((subject, describe_queries_after_exit(&text)))
 }
 

@@ -9,7 +9,7 @@ use anyhow::{Context as _, bail};
 use super::batch::Batch;
 use super::input::{dialect_of, read};
 use crate::defects::hunt::parameters::StormParameters;
-use crate::defects::hunt::source::{INSTANCES_A_ROUND, Source, Storm, StormSettings};
+use crate::defects::hunt::source::{SCRIPTS_A_ROUND, Source, Storm, StormSettings};
 pub use chains::TypeAware;
 use msf_smt::generator::grammar;
 use msf_smt::operator::Context;
@@ -68,10 +68,10 @@ pub fn write_mutants(
     })
 }
 
-/// Rounds that may give no instance before there is none.
+/// Rounds that may give no script before there is none.
 const BARREN_ROUNDS: u32 = 3;
 
-/// Writes STORM's instances of the script in `file`.
+/// Writes STORM's scripts from the seed in `file`.
 ///
 /// # Errors
 /// As [`write_mutants`].
@@ -81,7 +81,7 @@ pub fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::R
     let settings = StormSettings {
         bounds: storm.bounds(),
         incremental,
-        instances: Some(u32::MAX),
+        scripts: Some(u32::MAX),
         seed: request.batch.seed,
     };
     let seeds = vec![(name.clone(), seed)];
@@ -94,12 +94,10 @@ pub fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::R
     request.batch.write(
         || (u32::MAX, Vec::new()),
         |(kept, cases), number, text| {
-            let (round, place) = (
-                (number - 1) as u32 / INSTANCES_A_ROUND,
-                (number - 1) % INSTANCES_A_ROUND as usize,
-            );
+            let (round, place) =
+                ((number - 1) as u32 / SCRIPTS_A_ROUND, (number - 1) % SCRIPTS_A_ROUND as usize);
             if *kept != round {
-                // A round without instances has others in its place, far from all that are asked
+                // A round without scripts has others in its place, far from all that are asked
                 // for.
                 let mut rounds = (0..BARREN_ROUNDS)
                     .filter_map(|far| source.cases(0, round.wrapping_add(far << 20)).ok());

@@ -12,7 +12,7 @@ use crate::defects::known::{self, Pattern};
 use crate::defects::reports::growth::PROGRAM;
 use crate::defects::results::{PathKind, home_of, list, scripts_at, whole_record};
 use crate::defects::store::import::Scope;
-use crate::defects::store::views::{CLUSTERS, INSTANCE, ISSUE, REPORT_JSON};
+use crate::defects::store::views::{CLUSTERS, ISSUE, REPORT_JSON, SCRIPT};
 use crate::fuzzing::record::Lesson;
 use msf_smt::smtlib::script::Script;
 use msf_support::stderr::say;
@@ -129,10 +129,10 @@ pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
     for file in &files {
         let is_reduced = file.ends_with(REDUCED);
         let is_smallest =
-            is_reduced || (file.ends_with(INSTANCE) && !file.with_file_name(REDUCED).is_file());
+            is_reduced || (file.ends_with(SCRIPT) && !file.with_file_name(REDUCED).is_file());
         let is_loose = !has_results
             && file.parent() == Some(path)
-            && !file.ends_with(INSTANCE)
+            && !file.ends_with(SCRIPT)
             && !file.with_file_name(PATTERN).is_file();
 
         if file.ends_with(PATTERN) {

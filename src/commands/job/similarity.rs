@@ -67,7 +67,7 @@ const LOOKED_AT: u64 = 64 << 10;
 
 /// What a file holds.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum FileKind {
     Script,
     Trace,
 }
@@ -158,8 +158,8 @@ struct Tracer<'a> {
 impl<'a> Tracer<'a> {
     fn new(request: &'a SimilarityRequest, interrupt: &'a Interrupt) -> anyhow::Result<Self> {
         let target = match (kind(&request.first)?, kind(&request.second)?) {
-            (Kind::Trace, Kind::Trace) => None,
-            (Kind::Script, Kind::Script) => Some(find_target(request)?),
+            (FileKind::Trace, FileKind::Trace) => None,
+            (FileKind::Script, FileKind::Script) => Some(find_target(request)?),
             _ => bail!(
                 "{} and {} must be two scripts or two traces",
                 request.first.display(),
@@ -253,7 +253,7 @@ fn shorter(lines: u64, seconds: f64) -> u64 {
 }
 
 /// A script begins with a parenthesis or a comment, after blanks; a trace does not, but is text.
-fn kind(file: &Path) -> anyhow::Result<Kind> {
+fn kind(file: &Path) -> anyhow::Result<FileKind> {
     let unreadable = || format!("cannot read {}", file.display());
     let mut first = Vec::new();
     open(file)
@@ -265,7 +265,7 @@ fn kind(file: &Path) -> anyhow::Result<Kind> {
 
     let (beginning, ..) = encoding_rs::UTF_8.decode(&first);
     match beginning.trim_start().chars().next() {
-        Some('(' | ';') => return Ok(Kind::Script),
+        Some('(' | ';') => return Ok(FileKind::Script),
         None if (first.len() as u64) < LOOKED_AT => {
             bail!("{} is empty: expected a script, or a trace log", file.display())
         }
@@ -284,7 +284,7 @@ fn kind(file: &Path) -> anyhow::Result<Kind> {
                 place + 1
             )
         }
-        None => Ok(Kind::Trace),
+        None => Ok(FileKind::Trace),
     }
 }
 

@@ -39,7 +39,7 @@ pub(crate) fn run(
         let script = with_only(&subject.script, &[]);
         if script.queries().next().is_none() {
             all.left_out
-                .push(LeftOut { instance: subject.name.clone(), reason: format!("it {NO_QUERY}") });
+                .push(LeftOut { name: subject.name.clone(), reason: format!("it {NO_QUERY}") });
             continue;
         }
         if subject.script.commands.iter().any(computes) {
@@ -72,7 +72,7 @@ pub(crate) fn run(
 /// The files of the quickest and the slowest form of a row. They begin with its number, because
 /// names may be alike.
 pub(crate) fn files_of(all: &Stabilities, row: usize, out: &Path) -> [PathBuf; 2] {
-    let name = Path::new(&all.rows[row].instance).file_name().unwrap_or_default().to_string_lossy();
+    let name = Path::new(&all.rows[row].name).file_name().unwrap_or_default().to_string_lossy();
     let name = &name[..name.floor_char_boundary(100)];
     ["quickest", "slowest"].map(|it| out.join(format!("forms/{:03}-{name}.{it}.smt2", row + 1)))
 }

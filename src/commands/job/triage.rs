@@ -20,7 +20,7 @@ use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::reports::{DefectReport, Stopped};
-use crate::defects::store::reuse::{Inputs, Placed};
+use crate::defects::store::reuse::{Inputs, ProbableMembers};
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
     CountedCause, Dismissal, Ended, Examine, Goal, Plan, Session, Step, Store, census, import,
@@ -67,7 +67,7 @@ pub struct TriageRequest {
     pub known: Vec<PathBuf>,
     /// Leave out where the time goes and how it grows.
     pub no_explain: bool,
-    /// Instances to reduce at once.
+    /// Scripts to reduce at once.
     pub jobs: NonZeroUsize,
     /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
@@ -162,7 +162,7 @@ pub(crate) fn with_runs_of_experiments(inputs: &[PathBuf]) -> anyhow::Result<Vec
     Ok(all)
 }
 
-/// Triages the instances. A triage of a run into the run's own folder brings that run up to date.
+/// Triages the scripts. A triage of a run into the run's own folder brings that run up to date.
 pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::Result<List> {
     gather::check(request)?;
     let run = gather::own_run(request).filter(|root| !RunDirectory::is_in_use(root));
@@ -191,15 +191,16 @@ pub(super) fn triaged(
                 .with_judge(Judge::new(&reading).with_log(&*given.log));
         let runs = Runs::among_inputs(args);
         let hunts = Hunts::merge(&runs.merged())?;
-        let read_inputs = |placed| {
-            let inputs = gather::inputs(args, &runs, given, &reader, placed)?;
+        let read_inputs = |probable| {
+            let inputs = gather::inputs(args, &runs, given, &reader, probable)?;
             if hunts.findings.is_empty() {
                 gather::require_scripts(args, &inputs)?;
             }
             anyhow::Ok(inputs)
         };
 
-        let inputs = run.is_none().then(|| read_inputs(runs.choose_placed(args))).transpose()?;
+        let inputs =
+            run.is_none().then(|| read_inputs(runs.choose_for_probable(args))).transpose()?;
         // What cannot be written must show now, not after runs.
         fs::create_dir_all(&args.out)
             .map_err(|source| NotWritten { path: args.out.clone(), source })?;
@@ -211,13 +212,13 @@ pub(super) fn triaged(
         let of_run = run.as_ref().map(|run| store_of_run(run.root(), &args.out, &session, halt));
         let of_run = of_run.transpose()?.flatten();
         let run = run.filter(|_| of_run.is_some());
-        // On another build, the scripts of one place may differ.
+        // On another build, the scripts of one probable cause may differ.
         let inputs = inputs.filter(|it| it.holds_for(&session, halt));
-        let placed = inputs.as_ref().map_or(Placed::Checked, Inputs::placed);
+        let probable = inputs.as_ref().map_or(ProbableMembers::Checked, Inputs::probable);
         let mut store = match (of_run, inputs) {
             (Some(store), _) => store,
             (None, Some(inputs)) => gather::store(args, inputs, &session, halt)?,
-            (None, None) => gather::store(args, read_inputs(placed)?, &session, halt)?,
+            (None, None) => gather::store(args, read_inputs(probable)?, &session, halt)?,
         };
         store.save()?;
         let has_untimed_commands = reading.is_set();
@@ -225,7 +226,7 @@ pub(super) fn triaged(
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
         let goal = match args.extent {
             Extent::Counts => Goal::Counts,
-            Extent::Reports if placed == Placed::Counted => Goal::Reports,
+            Extent::Reports if probable == ProbableMembers::Counted => Goal::Reports,
             Extent::Reports if run.is_some() || taken_over > 0 => Goal::Evidence,
             Extent::Reports => Goal::Retries,
         };
@@ -233,11 +234,11 @@ pub(super) fn triaged(
         let spent = reading.spent() + Duration::try_from_secs_f64(earlier).unwrap_or_default();
         let budget = args.budget.map(|budget| budget.saturating_sub(spent));
 
-        let mut triaging = Triaging { args, run, session: &session, placed, hunts };
+        let mut triaging = Triaging { args, run, session: &session, probable, hunts };
         triaging.advance_all(&mut store, goal, budget, given.deadline, halt)?;
 
         let required = Plan::of_triage(&store, &session, None, goal.min(Goal::Reports));
-        let required = required.for_inputs(placed, &store);
+        let required = required.for_inputs(probable, &store);
         let is_cut = has_untimed_commands || store.is_pending(&session, &required);
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
@@ -313,7 +314,7 @@ struct Triaging<'a> {
     args: &'a TriageRequest,
     run: Option<&'a mut RunFolders>,
     session: &'a Session,
-    placed: Placed,
+    probable: ProbableMembers,
     /// Those of the runs that it merges.
     hunts: Hunts,
 }
@@ -328,7 +329,7 @@ impl Triaging<'_> {
         halt: &Interrupt,
     ) -> anyhow::Result<()> {
         let session = self.session;
-        let placed = self.placed;
+        let probable = self.probable;
         let halt = &halt.with_budget(budget);
         let began = Instant::now();
         let plan = |store: &Store| {
@@ -338,7 +339,7 @@ impl Triaging<'_> {
             let in_budget = budget.map(|budget| budget.saturating_sub(halt.spent()).as_secs_f64());
             let left = in_time.into_iter().chain(in_budget).reduce(f64::min);
 
-            Plan::of_triage(store, session, left, goal).for_inputs(placed, store)
+            Plan::of_triage(store, session, left, goal).for_inputs(probable, store)
         };
 
         let mut next_write = began;
@@ -348,7 +349,7 @@ impl Triaging<'_> {
             }
             // If the program is killed now, this is what it leaves.
             let now = Instant::now();
-            if step == Step::Locate && (placed == Placed::Checked || now >= next_write) {
+            if step == Step::Locate && (probable == ProbableMembers::Checked || now >= next_write) {
                 self.write(store, Some(Stopped::Interrupted), 0)?;
                 next_write = now + WRITING_ONE_IN * now.elapsed();
             }

@@ -1,4 +1,4 @@
-//! How the time grows: target and reference on scaled copies of an instance, and the law that the
+//! How the time grows: target and reference on scaled copies of a script, and the law that the
 //! target's times follow.
 //!
 //! Sizes are asked in ascending order, and no larger ones after the target ran out of time twice in
@@ -68,7 +68,7 @@ pub struct Measured {
 /// One size.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Point {
-    /// By what the instance was scaled; 1 is the instance itself.
+    /// By what the script was scaled; 1 is the original.
     pub factor: f64,
     /// The size, in the dimension's unit.
     pub size: f64,
@@ -100,7 +100,7 @@ impl Along {
     }
 }
 
-/// Growth along every dimension that the instance has.
+/// Growth along every dimension that the script has.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Growth {
     /// The slow solver's name and version.
@@ -140,7 +140,7 @@ impl Scaling<'_> {
             .filter(|(_, copies)| !copies.is_empty())
             .collect();
 
-        // The instance itself is a size of every dimension. Its runs are free if the log has them.
+        // The script itself is a size of every dimension. Its runs are free if the log has them.
         let is_free = judge.find_run(self.target, script, Form::ORIGINAL, self.limit).is_some();
         let script = if is_free { script } else { &without_status(script) };
         let of_reference = self.ask_reference(script, judge)?;

@@ -1,8 +1,8 @@
 //! Why a defect is slow: where in the target's source the time goes, and how it grows with the
-//! instance.
+//! script.
 //!
 //! [`Hot`] compares the counts of an instrumented run with those of a fast relative; [`Growth`]
-//! runs scaled copies of the instance. Both are plain data for a defect's [report](super::reports).
+//! runs scaled copies of the script. Both are plain data for a defect's [report](super::reports).
 
 pub mod growth;
 pub(crate) mod variants;

@@ -17,7 +17,7 @@ use super::names::function_of;
 use super::stacks::Stacks;
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::{RunOptions, Solver};
 use msf_solvers::solver::process::{Interrupt, Limits, STACK_SAMPLER, is_sanitized};

@@ -1,5 +1,5 @@
-//! Scaled copies of an instance, one dimension at a time: `StringFuzz`'s idea, for a defect's
-//! instance instead of a generator's. Every copy is well-sorted, and all but its dimension stays as
+//! Scaled copies of a script, one dimension at a time: `StringFuzz`'s idea, for a defect's
+//! script instead of a generator's. Every copy is well-sorted, and all but its dimension stays as
 //! it is.
 
 mod assertions;
@@ -115,7 +115,7 @@ impl Dimension {
 /// A scaled copy.
 #[derive(Clone, Debug)]
 pub struct Scaled {
-    /// By what the instance was scaled; 1 is the instance itself.
+    /// By what the script was scaled; 1 is the original.
     pub factor: f64,
     /// How large it is, in the dimension's unit.
     pub size: f64,

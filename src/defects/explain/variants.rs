@@ -1,4 +1,4 @@
-//! The same instance in other words: what a maintainer tries first, so that nobody need ask.
+//! The same script in other words: what a maintainer tries first, so that nobody need ask.
 
 use std::time::Duration;
 
@@ -12,10 +12,10 @@ use crate::defects::reduce::cosmetics::{renamable, rename};
 use msf_smt::smtlib::logic::{has_quantifier, likely_logic};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::process::Interrupt;
 
-/// One form of an instance, run once on the target.
+/// One form of a script, run once on the target.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Variant {
     /// What is different.

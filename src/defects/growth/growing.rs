@@ -8,7 +8,7 @@ use super::Result;
 use super::function::Function;
 use super::law::Law;
 use super::series::{Demand, Point, Series};
-use super::timer::{Instance, Timer};
+use super::timer::{SizedScript, Timer};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::Template;
@@ -36,8 +36,8 @@ impl Growing {
         Growing { function: Function::named(name.map(str::to_owned)), ..Growing::default() }
     }
 
-    pub(super) fn instance(&self) -> Instance<'_> {
-        Instance { template: &self.template, size: self.size }
+    pub(super) fn sized(&self) -> SizedScript<'_> {
+        SizedScript { template: &self.template, size: self.size }
     }
 
     /// The script on which the target is slow.
@@ -94,15 +94,15 @@ impl Growing {
             self.reference_seconds = last.reference.seconds;
         }
 
-        let function = Function::of(&timer.sample(self.instance(), self.long_sample_limit())?.1);
+        let function = Function::of(&timer.sample(self.sized(), self.long_sample_limit())?.1);
         Ok(Ok(Growing { series: Some(series), function, ..self }))
     }
 
     /// The same defect at twice the size; `None` unless the reference is quick and the target slow
     /// there.
     pub(crate) fn enlarge(&self, demand: Demand, timer: &dyn Timer) -> Result<Option<Growing>> {
-        let instance = Instance { size: 2 * self.size, ..self.instance() };
-        let Some(point) = Point::measure(instance, demand, timer)? else { return Ok(None) };
+        let sized = SizedScript { size: 2 * self.size, ..self.sized() };
+        let Some(point) = Point::measure(sized, demand, timer)? else { return Ok(None) };
         if !point.target.ran_out {
             return Ok(None);
         }

@@ -4,7 +4,7 @@ use super::Result;
 use super::function::is_surely_sat_search;
 use super::growing::Growing;
 use super::series::Demand;
-use super::timer::{Instance, Timer};
+use super::timer::{SizedScript, Timer};
 use crate::defects::oracle::judge::thresholds::still_slower_than;
 use crate::defects::oracle::role::Role;
 use msf_smt::smtlib::script::Script;
@@ -20,7 +20,7 @@ pub(crate) fn recognise(
     timer: &dyn Timer,
 ) -> Result<Option<Growing>> {
     for (template, size) in Template::find_in(script) {
-        if !is_worth_measuring(Instance { template: &template, size }, demand, timer)? {
+        if !is_worth_measuring(SizedScript { template: &template, size }, demand, timer)? {
             continue;
         }
 
@@ -36,22 +36,22 @@ pub(crate) fn recognise(
 
 /// Whether the target is quick on the template's example, and slower than the reference at this
 /// size. One short sample only rules out a run that is surely in the SAT search.
-fn is_worth_measuring(instance: Instance<'_>, demand: Demand, timer: &dyn Timer) -> Result<bool> {
-    if !is_quick_when_small(instance.template, timer)? {
+fn is_worth_measuring(sized: SizedScript<'_>, demand: Demand, timer: &dyn Timer) -> Result<bool> {
+    if !is_quick_when_small(sized.template, timer)? {
         return Ok(false);
     }
 
-    let reference = timer.time(Role::Reference, instance, demand.reference_limit())?;
+    let reference = timer.time(Role::Reference, sized, demand.reference_limit())?;
     if !reference.solved {
         return Ok(false);
     }
 
     let slower = still_slower_than(reference.seconds).as_secs_f64();
-    let (target, stacks) = timer.sample(instance, 2.0 * slower)?;
+    let (target, stacks) = timer.sample(sized, 2.0 * slower)?;
     Ok(target.seconds >= slower && !is_surely_sat_search(&stacks))
 }
 
 pub(super) fn is_quick_when_small(template: &Template, timer: &dyn Timer) -> Result<bool> {
-    let example = Instance { template, size: EXAMPLE_SIZE };
+    let example = SizedScript { template, size: EXAMPLE_SIZE };
     Ok(timer.time(Role::Target, example, SMALL_LIMIT)?.solved)
 }

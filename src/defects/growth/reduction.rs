@@ -5,7 +5,7 @@ use super::function::Function;
 use super::growing::Growing;
 use super::recognition::is_quick_when_small;
 use super::series::Demand;
-use super::timer::{Instance, Timer};
+use super::timer::{SizedScript, Timer};
 use crate::defects::oracle::role::Role;
 use msf_smt::template::Template;
 
@@ -39,7 +39,7 @@ impl Growing {
 
     /// The simplest template that was found before `is_over`, at the same size.
     pub(super) fn reduce(&self, timer: &dyn Timer, is_over: &dyn Fn() -> bool) -> Result<Growing> {
-        let first = timer.time(Role::Reference, self.instance(), self.sample_limit() / 2.0)?;
+        let first = timer.time(Role::Reference, self.sized(), self.sample_limit() / 2.0)?;
         let reference_limit = REFERENCE_FACTOR * first.seconds + REFERENCE_NOISE;
 
         let mut best = self.clone();
@@ -70,12 +70,12 @@ impl Growing {
         reference_limit: f64,
         timer: &dyn Timer,
     ) -> Result<bool> {
-        let instance = Instance { template, size: self.size };
-        let (target, stacks) = timer.sample(instance, self.sample_limit())?;
+        let sized = SizedScript { template, size: self.size };
+        let (target, stacks) = timer.sample(sized, self.sample_limit())?;
 
         Ok(target.ran_out
             && self.function.is_hot_in(&Function::of(&stacks))
-            && timer.time(Role::Reference, instance, reference_limit)?.solved
+            && timer.time(Role::Reference, sized, reference_limit)?.solved
             && is_quick_when_small(template, timer)?)
     }
 }

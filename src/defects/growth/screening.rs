@@ -3,7 +3,7 @@
 use super::Result;
 use super::function::Function;
 use super::growing::Growing;
-use super::timer::{Instance, Timer};
+use super::timer::{SizedScript, Timer};
 use crate::defects::explain::Measured;
 use crate::defects::oracle::role::Role;
 use msf_smt::template::{MOST_BYTES, Template};
@@ -90,7 +90,7 @@ pub(crate) fn screen(
     patience: Patience,
     timer: &dyn Timer,
 ) -> Result<Screening> {
-    let at = |size| Instance { template, size };
+    let at = |size| SizedScript { template, size };
     let target = timer.time(Role::Target, at(FIRST_SIZE), FIRST_LIMIT)?;
     if !target.solved {
         return Ok(Screening { failure: Some(target.result), ..Screening::default() });
@@ -141,10 +141,10 @@ fn climb(
             return Ok(last);
         }
 
-        let instance = Instance { template, size };
+        let sized = SizedScript { template, size };
         let short = first.target.seconds + FIRST_WORK;
         let limit = last.as_ref().map_or(short, |it| it.next_limit(bytes).max(SLOW_SECONDS));
-        let mut target = timer.time(Role::Target, instance, limit)?;
+        let mut target = timer.time(Role::Target, sized, limit)?;
         work = target.seconds - first.target.seconds;
         if !(target.solved || target.ran_out) {
             return Ok(last);
@@ -155,10 +155,10 @@ fn climb(
         let is_patient = patience == Patience::WhileReferenceIsQuick;
         let limit = if is_patient { f64::INFINITY } else { target.seconds / LEAST_RISE };
         let limit = limit.min(LONGEST_REFERENCE);
-        let reference = timer.time(Role::Reference, instance, limit)?;
+        let reference = timer.time(Role::Reference, sized, limit)?;
         if last.is_none() && target.ran_out && reference.solved {
             let slow = SLOW_SECONDS.max(LEAST_RISE * SLOW_RATIO * reference.seconds);
-            target = timer.time(Role::Target, instance, slow)?;
+            target = timer.time(Role::Target, sized, slow)?;
         }
 
         let look = Look { size, bytes, target, reference };

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Result;
 use super::law::{FEWEST_SIZES, Law, fit_degree};
-use super::timer::{Instance, Timer};
+use super::timer::{SizedScript, Timer};
 use crate::defects::explain::{self, Measured};
 use crate::defects::oracle::judge::Thresholds;
 use crate::defects::oracle::role::Role;
@@ -66,19 +66,19 @@ pub(crate) struct Point {
 impl Point {
     /// `None` if the reference does not answer in time, or the target gives up or crashes.
     pub(super) fn measure(
-        instance: Instance<'_>,
+        sized: SizedScript<'_>,
         demand: Demand,
         timer: &dyn Timer,
     ) -> Result<Option<Point>> {
-        let reference = timer.time(Role::Reference, instance, demand.reference_limit())?;
+        let reference = timer.time(Role::Reference, sized, demand.reference_limit())?;
         if !reference.solved {
             return Ok(None);
         }
 
         let limit = MARGIN * demand.limit(reference.seconds);
-        let target = timer.time(Role::Target, instance, limit)?;
+        let target = timer.time(Role::Target, sized, limit)?;
 
-        let Instance { template, size } = instance;
+        let SizedScript { template, size } = sized;
         let bytes = template.text(size).map_or(0, |it| it.len());
         Ok((target.solved || target.ran_out).then_some(Point { size, bytes, target, reference }))
     }
@@ -160,7 +160,7 @@ struct Measuring<'a> {
 
 impl Measuring<'_> {
     fn measure(&self, size: u32) -> Result<Option<Point>> {
-        Point::measure(Instance { template: self.template, size }, self.demand, self.timer)
+        Point::measure(SizedScript { template: self.template, size }, self.demand, self.timer)
     }
 
     /// Raises the size until the target is slow, and says whether it became so.
@@ -235,8 +235,8 @@ impl Measuring<'_> {
     /// Load on the machine only adds time, so each size keeps the target's shortest run.
     fn repeat_answered_sizes(&mut self) -> Result<()> {
         for point in self.points.iter_mut().filter(|it| it.target.solved) {
-            let instance = Instance { template: self.template, size: point.size };
-            let run = self.timer.time(Role::Target, instance, point.target.seconds)?;
+            let sized = SizedScript { template: self.template, size: point.size };
+            let run = self.timer.time(Role::Target, sized, point.target.seconds)?;
 
             if run.result == point.target.result && run.seconds < point.target.seconds {
                 point.target = run;
@@ -250,9 +250,9 @@ impl Measuring<'_> {
             return Ok(());
         };
 
-        let instance = Instance { template: self.template, size: point.size };
+        let sized = SizedScript { template: self.template, size: point.size };
         let limit = LONGER * MARGIN * self.demand.limit(point.reference.seconds);
-        let run = self.timer.time(Role::Target, instance, limit)?;
+        let run = self.timer.time(Role::Target, sized, limit)?;
         if run.solved || run.ran_out {
             point.target = run;
         }
@@ -278,8 +278,8 @@ impl Measuring<'_> {
             }
 
             size = (factor * f64::from(size)).ceil() as u32;
-            let instance = Instance { template: self.template, size };
-            let run = self.timer.time(Role::Reference, instance, self.demand.reference_limit())?;
+            let sized = SizedScript { template: self.template, size };
+            let run = self.timer.time(Role::Reference, sized, self.demand.reference_limit())?;
 
             if run.ran_out {
                 return Ok(f64::INFINITY);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::function::{Function, is_surely_sat_search};
-use super::timer::{Instance, Timer};
+use super::timer::{SizedScript, Timer};
 use super::*;
 use crate::defects::explain::Measured;
 use crate::defects::explain::stacks::Stacks;
@@ -28,10 +28,10 @@ const USERS_DEMAND: Demand = Demand(Thresholds { source: Source::User, ..DEMAND.
 struct Formulas([fn(f64) -> f64; 2]);
 
 impl Timer for Formulas {
-    fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
-        let text = instance.template.text(instance.size);
+    fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
+        let text = sized.template.text(sized.size);
         let role = if text.iter().any(|it| it.contains("abs")) { role } else { Role::Reference };
-        let seconds = START + self.0[role as usize](instance.size.into());
+        let seconds = START + self.0[role as usize](sized.size.into());
 
         let ran_out = text.is_some() && seconds > limit;
         let solved = text.is_some() && !ran_out;
@@ -39,8 +39,8 @@ impl Timer for Formulas {
         Ok(Measured { result, seconds: seconds.min(limit), ran_out, solved })
     }
 
-    fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-        Ok((self.time(Role::Target, instance, limit)?, sample(&[("main;lookup", 50)])))
+    fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+        Ok((self.time(Role::Target, sized, limit)?, sample(&[("main;lookup", 50)])))
     }
 }
 
@@ -53,19 +53,19 @@ fn sample(folded: &[(&str, u32)]) -> Stacks {
     stacks
 }
 
-/// A quadratic target. A theory's function has so many of 100 stacks on an instance, and the SAT
+/// A quadratic target. A theory's function has so many of 100 stacks on a script, and the SAT
 /// search has the others.
-struct BelowSearch<'a>(&'a dyn Fn(Instance<'_>) -> u32);
+struct BelowSearch<'a>(&'a dyn Fn(SizedScript<'_>) -> u32);
 
 impl Timer for BelowSearch<'_> {
-    fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
-        Formulas([quadratic, linear]).time(role, instance, limit)
+    fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
+        Formulas([quadratic, linear]).time(role, sized, limit)
     }
 
-    fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-        let share = self.0(instance);
+    fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+        let share = self.0(sized);
         let folded = [("main;sat::check;find_cycle", share), ("main;sat::check", 100 - share)];
-        Ok((self.time(Role::Target, instance, limit)?, sample(&folded)))
+        Ok((self.time(Role::Target, sized, limit)?, sample(&folded)))
     }
 }
 
@@ -120,14 +120,14 @@ fn a_users_steep_exponential_gets_its_law_on_a_machine_of_any_speed() {
     struct Slowed(f64);
 
     impl Timer for Slowed {
-        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
+        fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
             let formulas = Formulas([|n| 1e-7 * 3_f64.powf(n), linear]);
-            let run = formulas.time(role, instance, limit / self.0)?;
+            let run = formulas.time(role, sized, limit / self.0)?;
             Ok(Measured { seconds: self.0 * run.seconds, ..run })
         }
 
-        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-            Ok((self.time(Role::Target, instance, limit)?, Stacks::default()))
+        fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+            Ok((self.time(Role::Target, sized, limit)?, Stacks::default()))
         }
     }
 
@@ -146,14 +146,14 @@ fn a_users_script_gets_its_law_despite_disturbed_runs_but_none_if_it_is_irregula
     struct Disturbed(RefCell<BTreeSet<u32>>);
 
     impl Timer for Disturbed {
-        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
-            let is_first = role == Role::Target && self.0.borrow_mut().insert(instance.size);
+        fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
+            let is_first = role == Role::Target && self.0.borrow_mut().insert(sized.size);
             let target = if is_first { |n| 6.0 * irregular(n) } else { quadratic };
-            Formulas([target, linear]).time(role, instance, limit)
+            Formulas([target, linear]).time(role, sized, limit)
         }
 
-        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-            Ok((self.time(Role::Target, instance, limit)?, Stacks::default()))
+        fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+            Ok((self.time(Role::Target, sized, limit)?, Stacks::default()))
         }
     }
 
@@ -208,14 +208,14 @@ fn a_reduction_keeps_what_makes_the_reference_quick() {
     struct Disjunctive;
 
     impl Timer for Disjunctive {
-        fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
-            let is_quick = instance.template.text(1).is_some_and(|it| it.contains("(or"));
+        fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
+            let is_quick = sized.template.text(1).is_some_and(|it| it.contains("(or"));
             let reference = if is_quick { linear } else { |n| quadratic(n) / 20.0 };
-            Formulas([quadratic, reference]).time(role, instance, limit)
+            Formulas([quadratic, reference]).time(role, sized, limit)
         }
 
-        fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-            Formulas([quadratic, linear]).sample(instance, limit)
+        fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+            Formulas([quadratic, linear]).sample(sized, limit)
         }
     }
 
@@ -299,8 +299,8 @@ fn a_run_is_not_surely_in_the_sat_search_if_any_other_function_below_that_has_mu
 #[test]
 fn a_reduction_that_ends_in_the_sat_search_keeps_the_recognised_template() {
     // Without `or`, the function has much of the time, but not most.
-    let timer = BelowSearch(&|instance| {
-        let has_or = instance.template.text(1).is_some_and(|it| it.contains("(or"));
+    let timer = BelowSearch(&|sized| {
+        let has_or = sized.template.text(1).is_some_and(|it| it.contains("(or"));
         if has_or { 60 } else { 45 }
     });
 

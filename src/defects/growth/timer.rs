@@ -10,7 +10,7 @@ use crate::defects::oracle::judge::meter::Meter;
 use crate::defects::oracle::role::Role;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::template::Template;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::evaluate::written::text_for;
 use msf_solvers::solver::answer::Answer;
@@ -19,17 +19,17 @@ use msf_solvers::solver::process::{Interrupt, Limits};
 
 /// One size of a template.
 #[derive(Clone, Copy)]
-pub(crate) struct Instance<'a> {
+pub(crate) struct SizedScript<'a> {
     pub(super) template: &'a Template,
     pub(super) size: u32,
 }
 
 /// Limits are CPU seconds. A script that is too large is `unsupported`.
 pub(crate) trait Timer {
-    fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured>;
+    fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured>;
 
     /// Runs the target in a new process. Its stacks are empty if it cannot be sampled.
-    fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)>;
+    fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)>;
 }
 
 pub(crate) struct SolverTimer<'a> {
@@ -43,12 +43,12 @@ pub(crate) struct SolverTimer<'a> {
 }
 
 impl SolverTimer<'_> {
-    fn run(&self, solver: &Solver, instance: Instance<'_>, limit: f64) -> Result<Measured> {
-        let Some(text) = write_for(solver, instance) else {
+    fn run(&self, solver: &Solver, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
+        let Some(text) = write_for(solver, sized) else {
             return Ok(measure(&Timed::new(Answer::Unsupported(String::new()), 0.0), limit));
         };
 
-        let incremental = instance.template.example().is_incremental();
+        let incremental = sized.template.example().is_incremental();
         let options = RunOptions { incremental, ..RunOptions::default() };
         let (answer, run) =
             solver.solve_with(&text, &Limits::cpu(limit), self.interrupt, options)?;
@@ -62,12 +62,12 @@ impl SolverTimer<'_> {
 }
 
 impl Timer for SolverTimer<'_> {
-    fn time(&self, role: Role, instance: Instance<'_>, limit: f64) -> Result<Measured> {
-        self.run(self.solvers[role as usize], instance, limit)
+    fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
+        self.run(self.solvers[role as usize], sized, limit)
     }
 
-    fn sample(&self, instance: Instance<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-        if let Some(text) = write_for(self.sampled, instance) {
+    fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+        if let Some(text) = write_for(self.sampled, sized) {
             let duration = Duration::from_secs_f64(limit);
             let sampled =
                 self.sampler.sample(self.sampled, &text, duration, self.meter, self.interrupt)?;
@@ -75,12 +75,12 @@ impl Timer for SolverTimer<'_> {
                 return Ok((measure(&run, limit), sampled.stacks.unwrap_or_default()));
             }
         }
-        Ok((self.run(self.sampled, instance, limit)?, Stacks::default()))
+        Ok((self.run(self.sampled, sized, limit)?, Stacks::default()))
     }
 }
 
 /// Most solvers read the template's own text. That saves parsing and printing megabytes.
-fn write_for(solver: &Solver, Instance { template, size }: Instance<'_>) -> Option<String> {
+fn write_for(solver: &Solver, SizedScript { template, size }: SizedScript<'_>) -> Option<String> {
     let example = template.example();
     if text_for(&example, solver).ok()? == example.to_text(Dialect::SmtLib26).ok()? {
         template.text(size)

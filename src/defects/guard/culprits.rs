@@ -31,7 +31,7 @@ pub(crate) fn by_store(
 pub(crate) fn note(store: &mut Store, culprits: &Culprits) {
     let new = |entry: &Entry| {
         let culprit = culprits
-            .get(&entry.witness_text(store.setting()))
+            .get(&entry.example_text(store.setting()))
             .filter(|_| !entry.found.is_known())?;
         // A commit says more than a release.
         let is_news = entry

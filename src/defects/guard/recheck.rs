@@ -6,14 +6,14 @@ use serde::{Deserialize, Serialize};
 
 use super::test::{self, Test};
 use crate::defects::oracle::prover::{Prover, Question};
-use crate::defects::reports::Fold;
+use crate::defects::reports::Doubt;
 use crate::defects::store::{Dismissal, Entry, Fact, Origin, Session, Signature, Store};
 use msf_solvers::solver::process::Interrupt;
 
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct KnownDefect {
     pub(crate) cause: String,
-    /// Whether the target answers all its witnesses now, and does not contradict the reference.
+    /// Whether the target answers all its examples now, and does not contradict the reference.
     pub(crate) fixed: bool,
     /// Whether it was fixed in the run before, and fails again.
     #[serde(default)]
@@ -23,8 +23,8 @@ pub(crate) struct KnownDefect {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) by_luck: bool,
     /// Why it was no regression when it was found, if it was none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) folded: Option<Fold>,
+    #[serde(rename = "folded", default, skip_serializing_if = "Option::is_none")]
+    pub(crate) doubt: Option<Doubt>,
     /// The script that fails again, as the target reads it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub(crate) script: String,
@@ -36,7 +36,7 @@ pub(crate) struct KnownDefect {
 impl KnownDefect {
     /// Whether it has returned, and that is a regression.
     pub(crate) fn has_regressed(&self) -> bool {
-        self.returned && !self.by_luck && self.folded.is_none()
+        self.returned && !self.by_luck && self.doubt.is_none()
     }
 }
 
@@ -48,14 +48,14 @@ pub(crate) fn recheck(
     session: &Session,
     interrupt: &Interrupt,
 ) -> anyhow::Result<BTreeMap<String, KnownDefect>> {
-    let mut witnesses = BTreeMap::<String, Vec<usize>>::new();
+    let mut reduced = BTreeMap::<String, Vec<usize>>::new();
     for (id, entry) in
         store.entries().iter().enumerate().filter(|(_, it)| it.found.origin == Origin::KnownDefect)
     {
-        witnesses.entry(entry.found.name.clone()).or_default().push(id);
+        reduced.entry(entry.found.name.clone()).or_default().push(id);
     }
     let mut now = BTreeMap::new();
-    for (name, ids) in witnesses {
+    for (name, ids) in reduced {
         let cause = ids
             .iter()
             .map(|&id| &store.entries()[id])
@@ -78,20 +78,20 @@ pub(crate) fn recheck(
             let may_be_luck = by_luck && entry.growing().is_none();
             anyhow::Ok(may_be_luck && session.may_be_luck(entry.script(), interrupt)?)
         })?;
-        let folded = ids.iter().map(|&id| store.entries()[id].fold()).min().flatten();
+        let doubt = ids.iter().map(|&id| store.entries()[id].doubt()).min().flatten();
         for id in ids.into_iter().filter(|_| fixed) {
             store.note(id, Fact::Dismissed(Dismissal::Answered));
         }
         now.insert(
             name,
-            KnownDefect { cause, fixed, returned, by_luck, folded, script, checks: checks + 1 },
+            KnownDefect { cause, fixed, returned, by_luck, doubt, script, checks: checks + 1 },
         );
     }
     Ok(now)
 }
 
-/// Whether the target passes a witness. In doubt a defect keeps its state, so that noise or a wrong
-/// reference fails no run.
+/// Whether the target passes an example. In doubt a defect keeps its state, so that noise or a
+/// wrong reference fails no run.
 fn passes(
     entry: &Entry,
     was_fixed: bool,

@@ -1,5 +1,5 @@
 //! Which tests a list of scripts stands for: their expected answers and limits, and the further
-//! witnesses of their defects.
+//! examples of their defects.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -11,12 +11,12 @@ use serde::Deserialize;
 use super::test::Test;
 use crate::defects::hunt::outcome::Defect as Finding;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::omissions::describe_queries_after_exit;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::results::{home_of, scripts_at};
 use crate::defects::store::Store;
-use crate::defects::store::views::{INSTANCE, REPORT_JSON, WITNESSES};
+use crate::defects::store::views::{EXAMPLES, REPORT_JSON, SCRIPT};
 use msf_smt::operator::declarations::is_status;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::{Command, Script};
@@ -25,8 +25,8 @@ use msf_support::storage::{names, read_json};
 
 /// The limit of a script that has none on record.
 const LIMIT: Duration = Duration::from_secs(5);
-/// Further witnesses of one defect that are taken, the smallest first.
-const MOST_WITNESSES: usize = 8;
+/// Further examples of one defect that are taken, the smallest first.
+const MOST_EXAMPLES: usize = 8;
 
 /// Reads users' files. The dialect of a script may depend on the run that it lies in, which this
 /// folder does not know.
@@ -44,17 +44,17 @@ pub(crate) struct Suite<'a> {
     pub(crate) named: &'a [PathBuf],
     /// Replaces the limits on record.
     pub(crate) limit: Option<Duration>,
-    /// Whether witnesses that were not confirmed are tests too.
-    pub(crate) all_witnesses: bool,
+    /// Whether examples that were not confirmed are tests too.
+    pub(crate) all_examples: bool,
 }
 
 impl Suite<'_> {
-    /// The test of each script, followed by those of its defect's other witnesses.
+    /// The test of each script, followed by those of its defect's other examples.
     pub(crate) fn tests(&self, scripts: &[PathBuf]) -> anyhow::Result<Vec<Test>> {
         let (mut tests, mut stores) = (Vec::new(), BTreeMap::new());
         for file in scripts {
             let best = self.test(file)?;
-            let folder = file.with_file_name(WITNESSES);
+            let folder = file.with_file_name(EXAMPLES);
             let has_others =
                 file.ends_with(names::REDUCED) && !self.named.contains(file) && folder.is_dir();
             let mut others = if has_others { scripts_at(&folder)? } else { Vec::new() };
@@ -73,7 +73,7 @@ impl Suite<'_> {
                     answered_by,
                     ..self.test(other)?
                 };
-                if (self.all_witnesses && place < MOST_WITNESSES)
+                if (self.all_examples && place < MOST_EXAMPLES)
                     || confirmed.contains(&canonical_hash(&test.queries_alone()))
                 {
                     tests.push(test);
@@ -93,7 +93,7 @@ impl Suite<'_> {
         script.commands.retain(|it| !matches!(it, Command::Other(text) if is_status(*text)));
         let folder = file
             .parent()
-            .filter(|_| file.ends_with(names::REDUCED) && file.with_file_name(INSTANCE).is_file());
+            .filter(|_| file.ends_with(names::REDUCED) && file.with_file_name(SCRIPT).is_file());
         let name =
             folder.filter(|it| !it.as_os_str().is_empty()).unwrap_or(file).display().to_string();
         let mut test = Test {
@@ -129,7 +129,7 @@ impl Suite<'_> {
             if let Some(expected) = test
                 .expected
                 .get_mut(query.saturating_sub(1))
-                .filter(|_| finding.kind == Kind::RefutationUnsoundness)
+                .filter(|_| finding.kind == FindingKind::RefutationUnsoundness)
             {
                 *expected = Some(Answer::Sat);
             }
@@ -164,10 +164,10 @@ fn finding_in(folder: &Path) -> Option<Finding> {
 pub(crate) fn script_of(folder: &Path) -> Option<PathBuf> {
     let is_unconfirmed = report_in(folder)
         .is_some_and(|it| it.confirmed.is_none() && it.confirmed_by_run != Some(true));
-    if is_unconfirmed || finding_in(folder).is_some_and(|it| it.kind == Kind::Disagreement) {
+    if is_unconfirmed || finding_in(folder).is_some_and(|it| it.kind == FindingKind::Disagreement) {
         return None;
     }
-    [names::REDUCED, INSTANCE].map(|it| folder.join(it)).into_iter().find(|it| it.is_file())
+    [names::REDUCED, SCRIPT].map(|it| folder.join(it)).into_iter().find(|it| it.is_file())
 }
 
 /// Whether the script belongs to a finding about the solver of this label.

@@ -17,7 +17,7 @@ use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::{alone, has_warm_up, listed, to_query};
 use crate::defects::oracle::testimony::Testimony;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;

@@ -1,4 +1,4 @@
-//! What one job of a hunt does: it asks all solvers about a block of instances.
+//! What one job of a hunt does: it asks all solvers about a block of scripts.
 
 use super::hearing::Heard;
 use super::source::Case;
@@ -11,7 +11,7 @@ use msf_solvers::solver::process::Interrupt;
 use msf_support::allowance::Allowance;
 use msf_support::isolate::isolated;
 
-/// What was heard of an instance, or the message of our own failure. `None` if nobody was asked.
+/// What was heard of a script, or the message of our own failure. `None` if nobody was asked.
 pub(super) type Asked = Option<Result<Result<Heard, OracleError>, String>>;
 
 #[derive(Clone, Copy)]
@@ -19,12 +19,12 @@ pub(super) struct Asking<'a> {
     pub(super) provers: &'a [&'a dyn Prover],
     pub(super) plan: &'a Plan<'a>,
     pub(super) screening: &'a Screening,
-    /// Instances cost it before they are counted.
+    /// Scripts cost it before they are counted.
     pub(super) allowance: &'a Allowance,
     pub(super) interrupt: &'a Interrupt,
 }
 
-/// Which instances a job gets.
+/// Which scripts a job gets.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Blocks {
     Single,
@@ -42,7 +42,7 @@ impl Blocks {
 }
 
 impl Asking<'_> {
-    /// Asks about these instances in their order, while the hunt goes on.
+    /// Asks about these scripts in their order, while the hunt goes on.
     pub(super) fn ask_block(self, cases: &[Case], blocks: Blocks) -> Vec<Asked> {
         let agreed = if blocks == Blocks::Single { None } else { self.ask_together(cases) };
         let mut agreed = agreed.into_iter().flatten();
@@ -62,8 +62,8 @@ impl Asking<'_> {
         !self.interrupt.is_set() && !self.allowance.is_used_up()
     }
 
-    /// What was heard of those instances that all solvers agree on. A failure is met again when
-    /// an instance is asked about alone.
+    /// What was heard of those scripts that all solvers agree on. A failure is met again when
+    /// a script is asked about alone.
     fn ask_together(self, cases: &[Case]) -> Option<Vec<Option<Heard>>> {
         let ask = || together::agreed(cases, self.provers, self.plan.limit, self.interrupt);
         let (agreed, seconds) = self.goes_on().then(|| isolated(ask))?.ok()?.ok()?;

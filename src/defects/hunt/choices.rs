@@ -6,16 +6,16 @@ use serde::{Deserialize, Serialize};
 
 use msf_smt::operator::type_aware::Way;
 
-/// Instances at most, unless the user says otherwise.
-pub const INSTANCES: u64 = 1000;
+/// Scripts at most, unless the user says otherwise.
+pub const SCRIPTS: u64 = 1000;
 /// CPU time of each run of a solver, likewise.
 pub const LIMIT: Duration = Duration::from_secs(2);
 /// CPU time of each run where seeds are mutated: that of TypeFuzz's paper (section 4.3).
 pub const MUTANT_LIMIT: Duration = Duration::from_secs(8);
-/// The part of the instances that ask several times, likewise.
+/// The part of the scripts that ask several times, likewise.
 pub const INCREMENTAL: f64 = 0.5;
 
-/// How instances are generated from seeds.
+/// How scripts are generated from seeds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
 pub enum StrategyName {

@@ -1,4 +1,4 @@
-//! Many configurations of a solver: of each solver one is drawn for an instance, so that a hunt
+//! Many configurations of a solver: of each solver one is drawn for a script, so that a hunt
 //! covers many without asking all of them about each.
 
 use std::collections::BTreeMap;
@@ -91,7 +91,7 @@ impl Configurations {
         Configurations { groups: groups.into_values().collect(), seed, share }
     }
 
-    /// The places of those that are asked about an instance: one of each solver.
+    /// The places of those that are asked about a script: one of each solver.
     pub fn of(&self, case: &Case) -> Vec<usize> {
         let name = case
             .seed

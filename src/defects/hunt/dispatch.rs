@@ -1,4 +1,4 @@
-//! The loop of a hunt. Jobs ask about the instances of later steps while an earlier one waits for a
+//! The loop of a hunt. Jobs ask about the scripts of later steps while an earlier one waits for a
 //! slow solver. Steps are counted in their order, whichever job ends first.
 
 use std::collections::VecDeque;
@@ -16,7 +16,7 @@ const BLOCKS_PER_JOB: usize = 4;
 /// Steps that may be begun behind one that waits.
 const MOST_STEPS: usize = 256;
 
-/// What came of a block of instances.
+/// What came of a block of scripts.
 pub(super) struct Answered {
     /// The number of its step among those of this process, and its place in that step.
     step: usize,
@@ -24,7 +24,7 @@ pub(super) struct Answered {
     asked: Vec<(Case, Asked)>,
 }
 
-/// A step whose instances the jobs have.
+/// A step whose scripts the jobs have.
 struct Begun {
     step: Step,
     /// `None` until a job has finished that block.
@@ -41,9 +41,9 @@ pub(super) struct Dispatch<'p, 'a> {
     begun: VecDeque<Begun>,
     /// The number of the first of those.
     first: usize,
-    /// Where the next step begins; `None` if no seed gives more instances.
+    /// Where the next step begins; `None` if no seed gives more scripts.
     next: Option<Position>,
-    /// How many more instances may be begun.
+    /// How many more scripts may be begun.
     room: u64,
     /// Why the next step could not be made. The steps before it are counted first.
     failure: Option<OracleError>,
@@ -65,7 +65,7 @@ impl<'p, 'a> Dispatch<'p, 'a> {
             begun: VecDeque::new(),
             first: 0,
             next: state.position.or_next_round(source.seeds()),
-            room: asking.plan.instances.saturating_sub(state.tally.instances),
+            room: asking.plan.scripts.saturating_sub(state.tally.scripts),
             failure: None,
         }
     }
@@ -96,7 +96,7 @@ impl<'p, 'a> Dispatch<'p, 'a> {
             return self.failure.map_or(Ok(Ended::Seeds), |failure| Err(failure.into()));
         }
 
-        // The rest of the budget went into instances that are not counted.
+        // The rest of the budget went into scripts that are not counted.
         state.tally.solver_seconds +=
             state.tally.left_of(plan.budget).unwrap_or_default().as_secs_f64();
         keeper.settle(state)?;
@@ -133,7 +133,7 @@ impl<'p, 'a> Dispatch<'p, 'a> {
     fn begin_step(&mut self, position: Position) {
         self.next = None;
         let (step, mut cases) = match Step::make(self.source, self.asking.plan, position) {
-            // An interrupt may have left a seed without its instances.
+            // An interrupt may have left a seed without its scripts.
             Ok(_) if self.interrupt.is_set() => return,
             Ok(made) => made,
             Err(error) => {
@@ -151,7 +151,7 @@ impl<'p, 'a> Dispatch<'p, 'a> {
         self.begun.push_back(Begun { step, blocks, unfinished: count });
     }
 
-    /// Gives the jobs the instances of the next step, and returns the number of their blocks.
+    /// Gives the jobs the scripts of the next step, and returns the number of their blocks.
     fn submit(&self, cases: Vec<Case>) -> usize {
         let asking = self.asking;
         let blocks = match self.source.together() {

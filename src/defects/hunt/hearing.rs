@@ -1,4 +1,4 @@
-//! What all solvers say of one instance, and who is wrong about it.
+//! What all solvers say of one script, and who is wrong about it.
 //!
 //! A finding on a script with options or tactics of its own is reported without them if it does not
 //! need them. If it does, a crash always counts, a wrong answer only on the user's unchanged
@@ -7,13 +7,13 @@
 use super::source::Case;
 use super::{Found, Screening};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::correctness::{Finding, Kind, judge};
+use crate::defects::oracle::correctness::{Finding, FindingKind, judge};
 use crate::defects::oracle::each_query::{Accusation, AnswerCheck};
 use crate::defects::oracle::model::without_own_options;
 use crate::defects::oracle::testimony::Testimony;
 use msf_solvers::solver::answer::Answer;
 
-/// One of so many instances is screened by new processes: only they show a crash while a solver
+/// One of so many scripts is screened by new processes: only they show a crash while a solver
 /// frees its memory.
 const PROCESS_ONE_IN: u32 = 32;
 
@@ -37,20 +37,21 @@ impl AnswerCheck<'_> {
     /// # Errors
     /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub(super) fn hear(self, case: &Case, screening: &Screening) -> Result<Heard, OracleError> {
-        let ladder = match screening {
+        let adaptive = match screening {
             Screening::Off => return self.judged(case, self.testimonies(&case.script)?),
             Screening::Servers => None,
-            Screening::Ladder(ladder) => Some(ladder),
+            Screening::Adaptive(adaptive) => Some(adaptive),
         };
         let (mut testimonies, mut is_evidence) = (Vec::new(), true);
-        // Each seed counts its instances from 1, and a short hunt sees only the first few.
+        // Each seed counts its scripts from 1, and a short hunt sees only the first few.
         let turn = case.seed.bytes().map(u32::from).fold(case.number, u32::wrapping_add);
         for &prover in self.provers {
             let served = prover
                 .for_screening(self.interrupt)
                 .filter(|_| !turn.is_multiple_of(PROCESS_ONE_IN));
-            let limit = ladder
-                .map_or(self.limit, |ladder| ladder.limit(prover.name(), &case.seed, self.limit));
+            let limit = adaptive.map_or(self.limit, |adaptive| {
+                adaptive.limit(prover.name(), &case.seed, self.limit)
+            });
             let ask = |limit| {
                 Testimony::of(served.unwrap_or(prover), &case.script, limit, self.interrupt)
             };
@@ -60,8 +61,8 @@ impl AnswerCheck<'_> {
                 let earlier = std::mem::replace(&mut testimony, ask(self.limit)?);
                 testimony.check_seconds += earlier.seconds();
             }
-            if let Some(ladder) = ladder {
-                ladder.note(prover.name(), &case.seed, &testimony.timed, limit, self.limit);
+            if let Some(adaptive) = adaptive {
+                adaptive.note(prover.name(), &case.seed, &testimony.timed, limit, self.limit);
             }
             is_evidence &= served.is_none()
                 && (limit == self.limit || testimony.seconds() < limit.as_secs_f64());
@@ -90,7 +91,7 @@ impl AnswerCheck<'_> {
             self.found(&plain, &self.testimonies(&plain.script)?, &mut heard.seconds)?;
         for found in found {
             let Finding { kind, solvers, .. } = &found.finding;
-            let is_crash = *kind == Kind::Crash;
+            let is_crash = *kind == FindingKind::Crash;
             if persisting.iter().any(|it| {
                 if is_crash {
                     it.key() == found.key()
@@ -100,7 +101,7 @@ impl AnswerCheck<'_> {
             }) {
                 continue;
             }
-            if is_crash || (case.tests_options && *kind != Kind::Incompleteness) {
+            if is_crash || (case.tests_options && *kind != FindingKind::Incompleteness) {
                 heard.found.push(found);
             } else {
                 heard.excused += 1;
@@ -124,7 +125,7 @@ impl AnswerCheck<'_> {
             (Vec::new(), 0.0)
         };
         *seconds += further + said.iter().map(Testimony::seconds).sum::<f64>();
-        accusations.sort_by_key(|it| it.finding.kind != Kind::Crash);
+        accusations.sort_by_key(|it| it.finding.kind != FindingKind::Crash);
         let found = |Accusation { finding, alone, .. }| {
             let (script, testimonies) =
                 alone.unwrap_or_else(|| (case.script.clone(), said.to_vec()));

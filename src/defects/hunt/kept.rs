@@ -1,4 +1,4 @@
-//! What stays of a finding while its instance shrinks: the same solver is wrong in the same way,
+//! What stays of a finding while its script shrinks: the same solver is wrong in the same way,
 //! and what proves it proves it still.
 
 use std::time::Duration;
@@ -9,7 +9,7 @@ use super::Found;
 use super::shown::Shown;
 use super::witness::Witness;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::model::{asking_for_model, is_question};
 use crate::defects::oracle::prover::{Prover, Question};
@@ -25,7 +25,7 @@ use msf_solvers::solver::process::Interrupt;
 /// A finding as a property of scripts.
 #[derive(Debug)]
 pub struct KeptFinding<'a> {
-    kind: Kind,
+    kind: FindingKind,
     guilty: &'a dyn Prover,
     /// The solver that contradicts it, where the finding needs one.
     opposed: Option<(&'a dyn Prover, Answer)>,
@@ -37,7 +37,7 @@ pub struct KeptFinding<'a> {
     crash: Option<(String, CrashOn)>,
     /// CPU time of each run.
     limit: Duration,
-    /// CPU seconds of solvers after which no smaller instance is looked for.
+    /// CPU seconds of solvers after which no smaller script is looked for.
     allowance: f64,
     spent: Mutex<f64>,
     prescreen: Prescreen,
@@ -45,13 +45,13 @@ pub struct KeptFinding<'a> {
     by_query: Option<(Found, Vec<&'a dyn Prover>)>,
 }
 
-/// A smaller instance is expected to be answered in five times the CPU time of the one that was
+/// A smaller script is expected to be answered in five times the CPU time of the one that was
 /// found, and in a fifth of a second: most that are not are slow for a reason of their own, and
 /// waiting for them would be most of the work.
 const PATIENCE: u32 = 5;
 const LEAST_LIMIT: Duration = Duration::from_millis(200);
 
-/// CPU time of solvers for one finding, in limits of a run: then the smallest instance so far is
+/// CPU time of solvers for one finding, in limits of a run: then the smallest script so far is
 /// kept.
 pub const MOST_LIMITS: f64 = 300.0;
 
@@ -91,22 +91,22 @@ impl<'a> KeptFinding<'a> {
             Some((by_name(&other.solver)?, other.timed.answer.clone()))
         };
         let is_by_query = match kept.kind {
-            Kind::RefutationUnsoundness => {
+            FindingKind::RefutationUnsoundness => {
                 found.case.assignment.is_none()
                     && found.testimonies.iter().all(|it| it.verdict != ModelVerdict::Satisfies)
             }
-            Kind::Disagreement => testimony.answers.len() > 1,
+            FindingKind::Disagreement => testimony.answers.len() > 1,
             _ => false,
         };
         match kept.kind {
             _ if is_by_query => kept.by_query = Some((found.clone(), provers.to_vec())),
-            Kind::RefutationUnsoundness => kept.witness = Some(found.witness(provers)?),
-            Kind::SolutionUnsoundness => kept.opposed = Some(opposing("unsat")?),
-            Kind::Disagreement => {
+            FindingKind::RefutationUnsoundness => kept.witness = Some(found.witness(provers)?),
+            FindingKind::SolutionUnsoundness => kept.opposed = Some(opposing("unsat")?),
+            FindingKind::Disagreement => {
                 let wanted = if kept.answer == Answer::Sat { "unsat" } else { "sat" };
                 kept.opposed = Some(opposing(wanted)?);
             }
-            Kind::InvalidModel | Kind::Crash | Kind::Incompleteness => {}
+            FindingKind::InvalidModel | FindingKind::Crash | FindingKind::Incompleteness => {}
         }
         let opponent = kept.opposed.as_ref().and_then(|(prover, _)| said(prover.name()));
         let seconds = [Some(testimony), opponent]
@@ -175,19 +175,19 @@ impl<'a> KeptFinding<'a> {
         interrupt: &Interrupt,
     ) -> Result<bool, OracleError> {
         Ok(match self.kind {
-            Kind::InvalidModel | Kind::SolutionUnsoundness => {
+            FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => {
                 self.testimony(guilty, script, interrupt)?.model_is_wrong()
             }
             // What is reported is the script itself, which asks for no model.
-            Kind::RefutationUnsoundness if !script.is_incremental() => {
+            FindingKind::RefutationUnsoundness if !script.is_incremental() => {
                 self.answer(guilty, script, interrupt)? == Answer::Unsat
             }
-            Kind::RefutationUnsoundness => {
+            FindingKind::RefutationUnsoundness => {
                 // An incremental script may be answered wrongly at any of its questions.
                 let testimony = self.testimony(guilty, script, interrupt)?;
                 testimony.answers.iter().any(|answer| answer == "unsat")
             }
-            Kind::Crash => match &self.crash {
+            FindingKind::Crash => match &self.crash {
                 Some((message, CrashOn::Script)) => {
                     matches!(
                         self.answer(guilty, script, interrupt)?,
@@ -204,7 +204,7 @@ impl<'a> KeptFinding<'a> {
                     })
                 }
             },
-            Kind::Disagreement | Kind::Incompleteness => {
+            FindingKind::Disagreement | FindingKind::Incompleteness => {
                 self.answer(guilty, script, interrupt)?.name() == self.answer.name()
             }
         })

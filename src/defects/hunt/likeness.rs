@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use super::Found;
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::crash::place_of_crash;
 
@@ -23,7 +23,7 @@ pub struct Likeness {
 enum Direction {
     /// `sat` with a model that does not hold, whether another solver says `unsat` or nobody does.
     WrongModel,
-    Other(Kind),
+    Other(FindingKind),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
@@ -48,15 +48,15 @@ impl Likeness {
         self.direction == other.direction && self.about == other.about
     }
 
-    /// That of a finding with this smallest instance; `None` if there is nothing by which to tell.
+    /// That of a finding with this smallest script; `None` if there is nothing by which to tell.
     pub fn of(found: &Found, small: &Script) -> Option<Likeness> {
         let finding = &found.finding;
         let direction = match finding.kind {
-            Kind::InvalidModel | Kind::SolutionUnsoundness => Direction::WrongModel,
+            FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => Direction::WrongModel,
             kind => Direction::Other(kind),
         };
         let about = match finding.kind {
-            Kind::Crash => About::Place(place_of_crash(finding.message())),
+            FindingKind::Crash => About::Place(place_of_crash(finding.message())),
             _ => {
                 About::Operators(small.telling_operators().into_iter().map(str::to_owned).collect())
             }
@@ -72,7 +72,12 @@ mod tests {
     use crate::defects::hunt::source::Case;
     use crate::defects::oracle::correctness::Finding;
 
-    fn likeness(kind: Kind, solver: &str, evidence: &str, assertion: &str) -> Option<Likeness> {
+    fn likeness(
+        kind: FindingKind,
+        solver: &str,
+        evidence: &str,
+        assertion: &str,
+    ) -> Option<Likeness> {
         let text = format!(
             "(declare-fun a () String)\n(declare-fun n () Int)\n(assert \
              {assertion})\n(check-sat)\n"
@@ -95,21 +100,25 @@ mod tests {
     #[test]
     fn the_same_operators_are_one_defect_of_one_solver() {
         let model = |kind, assertion| likeness(kind, "z3", "", assertion);
-        let one = model(Kind::InvalidModel, "(str.< \"a\" a)");
-        assert_eq!(one, model(Kind::SolutionUnsoundness, "(and (= n 0) (str.< a \"\"))"));
-        assert_ne!(one, model(Kind::InvalidModel, "(str.<= \"a\" a)"));
-        assert_ne!(one, model(Kind::RefutationUnsoundness, "(str.< \"a\" a)"));
-        assert_ne!(one, likeness(Kind::InvalidModel, "cvc4", "", "(str.< \"a\" a)"));
+        let one = model(FindingKind::InvalidModel, "(str.< \"a\" a)");
+        assert_eq!(one, model(FindingKind::SolutionUnsoundness, "(and (= n 0) (str.< a \"\"))"));
+        assert_ne!(one, model(FindingKind::InvalidModel, "(str.<= \"a\" a)"));
+        assert_ne!(one, model(FindingKind::RefutationUnsoundness, "(str.< \"a\" a)"));
+        assert_ne!(one, likeness(FindingKind::InvalidModel, "cvc4", "", "(str.< \"a\" a)"));
         assert_eq!(
             one,
-            likeness(Kind::InvalidModel, "z3 smt.arith.solver=2", "", "(str.< \"a\" a)")
+            likeness(FindingKind::InvalidModel, "z3 smt.arith.solver=2", "", "(str.< \"a\" a)")
         );
-        assert_eq!(model(Kind::InvalidModel, "(= a \"b\")"), None, "nothing tells it from others");
+        assert_eq!(
+            model(FindingKind::InvalidModel, "(= a \"b\")"),
+            None,
+            "nothing tells it from others"
+        );
     }
 
     #[test]
     fn crashes_are_one_defect_if_they_are_at_one_place() {
-        let crash = |message, assertion| likeness(Kind::Crash, "z3", message, assertion);
+        let crash = |message, assertion| likeness(FindingKind::Crash, "z3", message, assertion);
         let one = crash("ASSERTION VIOLATION File: rewriter.cpp Line: 12", "(str.< \"a\" a)");
         assert!(one.is_some());
         assert_eq!(one, crash("ASSERTION VIOLATION File: rewriter.cpp Line: 12", "(= a \"b\")"));

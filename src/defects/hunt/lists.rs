@@ -16,7 +16,7 @@ pub struct Texts {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub crash: Vec<String>,
     /// An output that contains one of these says nothing: the solver is left out of what is said of
-    /// the instance.
+    /// the script.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ignore: Vec<String>,
     /// A finding whose reason or evidence contains one of these is known: it is counted, and not
@@ -147,7 +147,7 @@ impl Lists {
 mod tests {
     use super::*;
     use crate::defects::hunt::source::Case;
-    use crate::defects::oracle::correctness::{Finding, Kind};
+    use crate::defects::oracle::correctness::{Finding, FindingKind};
     use msf_smt::smtlib::script::Script;
 
     const FILE: &str = "crash = [\"panic in\"]\nduplicates = [\"theory_seq.cpp\"]\n\n[solver.z3]\n\
@@ -164,7 +164,7 @@ mod tests {
         assert_eq!(texts("cvc5"), Texts { ignore: Vec::new(), ..lists.all.clone() });
         let known = |solver: &str, message: &str| {
             let finding = Finding {
-                kind: Kind::Crash,
+                kind: FindingKind::Crash,
                 solvers: vec![solver.to_owned()],
                 because: format!("{solver} crashes"),
                 evidence: vec![message.to_owned()],

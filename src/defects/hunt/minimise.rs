@@ -1,4 +1,4 @@
-//! Small instances under ground truth: STORM's binary search for the least bounds (Algorithm 2),
+//! Small scripts under ground truth: STORM's binary search for the least bounds (Algorithm 2),
 //! then our reducer, which accepts nothing that the assignment does not satisfy.
 
 use super::kept::KeptFinding;
@@ -7,18 +7,18 @@ use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::{Judgement, Property, Rigour};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::{Plan, Reduction, reduce};
-use msf_smt::operator::storm::{Bounds, Pools, depth, instances_for, prepared};
+use msf_smt::operator::storm::{Bounds, Pools, depth, prepared, scripts_for};
 use msf_smt::semantics::interpretation::Interpretation;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::random::{FuzzRng, rng_for};
 
-/// The least bounds, as in STORM's implementation: with fewer assertions too little is left of an
-/// instance.
+/// The least bounds, as in STORM's implementation: with fewer assertions too little is left of a
+/// script.
 const LEAST_ASSERTIONS: u32 = 1;
 
-/// Reduces an instance while `kept` holds. `None` if it does not hold of the instance itself.
+/// Reduces a script while `kept` holds. `None` if it does not hold of the script itself.
 ///
 /// # Errors
 /// [`OracleError`] if a solver could not be run. An interrupt is none.
@@ -28,7 +28,7 @@ pub fn shrunk(
     dialect: Dialect,
     interrupt: &Interrupt,
 ) -> Result<Option<Reduction>, OracleError> {
-    // One thread: what is minimised is found while other instances wait.
+    // One thread: what is minimised is found while other scripts wait.
     let Ok(pool) = rayon::ThreadPoolBuilder::new().num_threads(1).build() else { return Ok(None) };
     let plan = Plan {
         strategy: Strategy::default(),
@@ -44,9 +44,9 @@ pub fn shrunk(
 }
 
 /// STORM's own minimisation (Algorithm 2, which prints the part about depth): the fewest
-/// assertions, then the least depth, for which one of NM instances made of the instance still shows
+/// assertions, then the least depth, for which one of NM scripts made of this one still shows
 /// the defect. The smallest one by the bound takes its place, so that the result was made within
-/// the [`Bounds`] that were found; also after an interrupt. An instance that asks several times is
+/// the [`Bounds`] that were found; also after an interrupt. A script that asks several times is
 /// made of such ones. All are under the assignment of the first.
 ///
 /// # Errors
@@ -110,7 +110,7 @@ impl BoundSearch<'_> {
         Ok(high)
     }
 
-    /// Makes NM instances of the best one within these bounds, and takes the first that shows the
+    /// Makes NM scripts of the best one within these bounds, and takes the first that shows the
     /// defect, the least by `measure` before the others and the shorter before the longer: that is
     /// the one that the paper selects among all that show it.
     fn find_within(
@@ -122,8 +122,8 @@ impl BoundSearch<'_> {
         let Some(pools) = Pools::under(seed, self.assignment, bounds, &mut self.rng) else {
             return Ok(false);
         };
-        let mut candidates: Vec<Script> = (0..instances_for(pools.initial().len()))
-            .map(|_| pools.instance(bounds, self.asks_often, &mut self.rng).compacted())
+        let mut candidates: Vec<Script> = (0..scripts_for(pools.initial().len()))
+            .map(|_| pools.script(bounds, self.asks_often, &mut self.rng).compacted())
             .collect();
         candidates.sort_by_cached_key(|candidate| (measure(candidate), candidate.tokens()));
         for candidate in candidates {

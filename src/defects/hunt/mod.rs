@@ -1,5 +1,16 @@
-//! Hunting wrong answers: instances made of seeds, what solvers say about them, and who is wrong,
+//! Hunting wrong answers: scripts made of seeds, what solvers say about them, and who is wrong,
 //! each defect once.
+//!
+//! For example, STORM takes a seed and the assignment `x = "ab"`, and builds a script of which
+//! every assertion is true under it. Then the solvers are asked:
+//!
+//! ```text
+//! solver A  `sat`, with a model that satisfies the script  right
+//! solver B  `unsat`                                        wrong, as the assignment proves
+//! ```
+//!
+//! The script is reduced while B stays wrong in that way, and reported as a finding of the kind
+//! `refutation-unsoundness`. A later script on which B is wrong alike counts for the same defect.
 
 mod asking;
 pub mod chains;
@@ -33,7 +44,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::oracle::correctness::{Finding, Kind};
+use crate::defects::oracle::correctness::{Finding, FindingKind};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::{OracleError, no_thread};
@@ -46,17 +57,17 @@ use msf_solvers::solver::process::Interrupt;
 use msf_support::allowance::Allowance;
 use msf_support::pool::Pool;
 pub use refusals::Refusals;
-pub(crate) use screening::{Ladder, Screening};
+pub(crate) use screening::{AdaptiveLimits, Screening};
 use source::{Case, Source};
 pub use tally::{InternalError, Tally};
 
-/// Short runs may pass the budget by this much, so that the last instance's finding is not lost.
+/// Short runs may pass the budget by this much, so that the last script's finding is not lost.
 const MOST_OVERDRAFT: Duration = Duration::from_secs(5);
 
 /// One finding, and the case that it was found on.
 #[derive(Clone, Debug)]
 pub struct Found {
-    /// The instance, and what is known of it.
+    /// The script, and what is known of it.
     pub case: Case,
     /// What all solvers said.
     pub testimonies: Vec<Testimony>,
@@ -67,9 +78,9 @@ pub struct Found {
 impl Found {
     /// What tells findings of one seed apart before anything is minimised: the kind, the solvers
     /// without their options, and of a crash the place that its message names.
-    pub fn key(&self) -> (Kind, Vec<String>, String) {
+    pub fn key(&self) -> (FindingKind, Vec<String>, String) {
         let place = match self.finding.kind {
-            Kind::Crash => place_of_crash(self.finding.message()),
+            FindingKind::Crash => place_of_crash(self.finding.message()),
             _ => String::new(),
         };
         (self.finding.kind, self.finding.programs(), place)
@@ -82,35 +93,35 @@ static NO_LISTS: LazyLock<Lists> = LazyLock::new(Lists::default);
 /// When a hunt ends, and how it asks.
 #[derive(Clone, Copy)]
 pub struct Plan<'a> {
-    /// Instances at most.
-    pub instances: u64,
-    /// CPU time of solvers, minimising included, after which no further instance is begun; none for
+    /// Scripts at most.
+    pub scripts: u64,
+    /// CPU time of solvers, minimising included, after which no further script is begun; none for
     /// no bound.
     pub budget: Option<Duration>,
     /// A kind of defect with whose first finding the hunt ends.
-    pub until: Option<Kind>,
+    pub until: Option<FindingKind>,
     /// CPU time of each run.
     pub limit: Duration,
-    /// Makes instances. As many are asked about at once as it has threads.
+    /// Makes scripts. As many are asked about at once as it has threads.
     pub pool: &'a rayon::ThreadPool,
     /// The seeds in the order of their turns; that of their numbers if none.
     pub order: Option<&'a [usize]>,
-    /// Whether the tally says how many instances of each seed were asked about, which takes a line
+    /// Whether the tally says how many scripts of each seed were asked about, which takes a line
     /// a seed.
     pub by_seed: bool,
-    /// Which solvers are configurations of one; all are asked about each instance if none.
+    /// Which solvers are configurations of one; all are asked about each script if none.
     pub configurations: Option<&'a Configurations>,
     /// Which findings are known already.
     pub lists: &'a Lists,
-    /// Is told what was said of each instance, by whichever thread asked.
+    /// Is told what was said of each script, by whichever thread asked.
     pub heard: &'a (dyn Fn(&[Testimony]) + Sync),
 }
 
 impl std::fmt::Debug for Plan<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Plan { instances, budget, until, limit, by_seed, .. } = self;
+        let Plan { scripts, budget, until, limit, by_seed, .. } = self;
         let mut shown = f.debug_struct("Plan");
-        shown.field("instances", instances).field("budget", budget).field("until", until);
+        shown.field("instances", scripts).field("budget", budget).field("until", until);
         shown.field("limit", limit).field("by_seed", by_seed).finish_non_exhaustive()
     }
 }
@@ -118,9 +129,9 @@ impl std::fmt::Debug for Plan<'_> {
 impl<'a> Plan<'a> {
     /// A hunt that nothing bounds but its seeds.
     pub fn new(limit: Duration, pool: &'a rayon::ThreadPool) -> Self {
-        let (instances, heard) = (u64::MAX, &|_: &[Testimony]| {});
+        let (scripts, heard) = (u64::MAX, &|_: &[Testimony]| {});
         Plan {
-            instances,
+            scripts,
             budget: None,
             until: None,
             limit,
@@ -147,15 +158,15 @@ pub struct Position {
     pub round: u32,
     /// The first turn of the step, in which several seeds have theirs.
     pub turn: usize,
-    /// Instances of the step that are counted.
+    /// Scripts of the step that are counted.
     pub case: usize,
-    /// Whether a seed gave an instance in the steps of this round before.
+    /// Whether a seed gave a script in the steps of this round before.
     pub fruitful: bool,
 }
 
 impl Position {
     /// This position, or the next round if all so many seeds have had their turns. `None` if they
-    /// gave no instance.
+    /// gave no script.
     fn or_next_round(self, seeds: usize) -> Option<Self> {
         if self.turn < seeds {
             return Some(self);
@@ -178,10 +189,11 @@ pub struct State {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Ended {
-    /// No seed gives any more instances.
+    /// No seed gives any more scripts.
     Seeds,
-    /// As many instances as were wanted have been asked about.
-    Instances,
+    /// As many scripts as were wanted have been asked about.
+    #[serde(rename = "instances")]
+    Scripts,
     /// The CPU time is used up.
     Budget,
     /// The elapsed time is used up.
@@ -203,7 +215,7 @@ pub struct Kept {
 
 /// Who keeps what a hunt finds.
 pub trait Keeper<E> {
-    /// Keeps a finding of the instance at hand; minimising may take what is `left` of the budget.
+    /// Keeps a finding of the script at hand; minimising may take what is `left` of the budget.
     ///
     /// # Errors
     /// Those of whoever keeps.
@@ -265,7 +277,7 @@ impl State {
         if self.tally.left_of(plan.budget) == Some(Duration::ZERO) {
             return Some(Ended::Budget);
         }
-        (self.tally.instances >= plan.instances).then_some(Ended::Instances)
+        (self.tally.scripts >= plan.scripts).then_some(Ended::Scripts)
     }
 }
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::likeness::Likeness;
 use super::{Ended, Position, Tally};
-use crate::defects::oracle::correctness::{Kind, program};
+use crate::defects::oracle::correctness::{FindingKind, program};
 use msf_support::markdown::Table;
 use msf_support::number::counted;
 
@@ -28,9 +28,9 @@ pub mod names {
     pub const REPORT: &str = "finding.md";
     /// The findings by kind, logic and number of options, as tables.
     pub const TABLES: &str = "tables.md";
-    /// A defect's instance as it was found.
-    pub const INSTANCE: &str = "instance.smt2";
-    /// A defect's smallest instance.
+    /// A defect's script as it was found.
+    pub const SCRIPT: &str = "instance.smt2";
+    /// A defect's smallest script.
     pub const REDUCED: &str = "reduced.smt2";
 }
 
@@ -69,7 +69,7 @@ pub struct Seen {
     /// The defect's number.
     pub defect: String,
     /// The kind, as it was found.
-    pub kind: Kind,
+    pub kind: FindingKind,
     /// The place that the message of a crash names; empty otherwise.
     pub place: String,
     /// The seed's name.
@@ -81,32 +81,33 @@ pub struct Seen {
 pub struct Defect {
     /// Its folder's name.
     pub number: String,
-    /// Its kind, as the smallest instance shows it.
-    pub kind: Kind,
-    /// Its kind on the instance on which it was found, if that is another.
+    /// Its kind, as the smallest script shows it.
+    pub kind: FindingKind,
+    /// Its kind on the script on which it was found, if that is another.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub found_as: Option<Kind>,
+    pub found_as: Option<FindingKind>,
     /// Who is wrong.
     pub solvers: Vec<String>,
-    /// The logic that the instance sets on which it was found, if it sets one: a small one seldom
+    /// The logic that the script sets on which it was found, if it sets one: a small one seldom
     /// needs any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub logic: Option<String>,
-    /// Whether the instance on which it was found asks several times, among `push` and `pop`.
+    /// Whether the script on which it was found asks several times, among `push` and `pop`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub incremental: bool,
     /// With how many options the first of these was run.
     #[serde(default)]
     pub options: usize,
-    /// Why, in one sentence about the smallest instance.
+    /// Why, in one sentence about the smallest script.
     pub because: String,
     /// The lines that prove it.
     pub evidence: Vec<String>,
     /// The seed's name.
     pub seed: String,
-    /// On which instance of that seed it was first found.
-    pub instance: u64,
-    /// How many instances show it.
+    /// On which script of that seed it was first found.
+    #[serde(rename = "instance")]
+    pub script_number: u64,
+    /// How many scripts show it.
     pub times: u64,
     /// Whether it did not show when all were asked again.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -121,16 +122,16 @@ pub struct Defect {
     /// By what later findings are probably the same.
     #[serde(default)]
     pub likeness: Option<Likeness>,
-    /// The [`shape`](crate::defects::shape::shape) of the smallest instance, hexadecimal.
+    /// The [`shape`](crate::defects::shape::shape) of the smallest script, hexadecimal.
     #[serde(default)]
     pub shape: String,
-    /// Bytes of the smallest instance.
+    /// Bytes of the smallest script.
     pub bytes: usize,
     /// Lines of it.
     pub lines: usize,
-    /// Bytes of the instance as it was found.
+    /// Bytes of the script as it was found.
     pub bytes_before: usize,
-    /// Why the smallest instance is no smaller, where that is not for want of a smaller one.
+    /// Why the smallest script is no smaller, where that is not for want of a smaller one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub size_note: Option<String>,
 }
@@ -143,9 +144,9 @@ impl Outcome {
         self.defects.iter().map(report).chain([out.join(names::HUNT)]).collect()
     }
 
-    /// One defect, found on the last of so many instances.
+    /// One defect, found on the last of so many scripts.
     #[cfg(test)]
-    pub(crate) fn of_one(kind: Kind, instances: u64, solver_seconds: f64) -> Outcome {
+    pub(crate) fn of_one(kind: FindingKind, scripts: u64, solver_seconds: f64) -> Outcome {
         let defect = Defect {
             number: "001".into(),
             kind,
@@ -157,7 +158,7 @@ impl Outcome {
             because: "z3 is wrong".into(),
             evidence: Vec::new(),
             seed: "seed.smt2".into(),
-            instance: instances,
+            script_number: scripts,
             times: 1,
             once: false,
             unfinished: false,
@@ -169,12 +170,12 @@ impl Outcome {
             bytes_before: 20,
             size_note: None,
         };
-        let tally = Tally { instances, solver_seconds, ..Tally::default() };
+        let tally = Tally { scripts, solver_seconds, ..Tally::default() };
         Outcome { complete: true, tally, defects: vec![defect], ..Outcome::default() }
     }
 
     /// The first defect that was found as one of this kind, or is one.
-    pub fn first(&self, kind: Kind) -> Option<&Defect> {
+    pub fn first(&self, kind: FindingKind) -> Option<&Defect> {
         self.defects.iter().find(|defect| defect.found_as == Some(kind) || defect.kind == kind)
     }
 
@@ -210,7 +211,7 @@ impl Outcome {
     /// The table that is printed.
     pub fn text(&self) -> String {
         let Tally {
-            instances,
+            scripts,
             unsatisfied,
             barren_seeds,
             answers,
@@ -218,7 +219,7 @@ impl Outcome {
             minimising_seconds,
             ..
         } = &self.tally;
-        let asked = counted(*instances as usize, "script");
+        let asked = counted(*scripts as usize, "script");
         let mut text =
             format!("{asked}, {:.1} s of solver CPU time\n", solver_seconds + minimising_seconds);
         match unsatisfied {
@@ -339,9 +340,8 @@ mod tests {
 
     #[test]
     fn counts_agree_with_their_nouns() {
-        let text = |instances, unsatisfied, barren_seeds| {
-            let tally =
-                Tally { instances, unsatisfied, barren_seeds, judged: 1, ..Tally::default() };
+        let text = |scripts, unsatisfied, barren_seeds| {
+            let tally = Tally { scripts, unsatisfied, barren_seeds, judged: 1, ..Tally::default() };
             Outcome { complete: true, tally, ..Outcome::default() }.text()
         };
         let one = text(1, 1, 1);
@@ -364,7 +364,7 @@ mod tests {
 
     #[test]
     fn configurations_that_nobody_accuses_are_not_compared_again() {
-        let mut outcome = Outcome::of_one(Kind::Crash, 9, 1.0);
+        let mut outcome = Outcome::of_one(FindingKind::Crash, 9, 1.0);
         outcome.defects[0].solvers = vec!["z3@4.8.7 check-sat-using=horn".to_owned()];
         // The accused one is not among them: a finding is tried on configurations that were never
         // drawn.
@@ -380,7 +380,7 @@ mod tests {
 
     #[test]
     fn the_last_line_says_how_many_findings_are_probably_the_same() {
-        let mut outcome = Outcome::of_one(Kind::Crash, 9, 1.0);
+        let mut outcome = Outcome::of_one(FindingKind::Crash, 9, 1.0);
         assert!(outcome.text().ends_with("|\n1 finding\n"), "{}", outcome.text());
         let again = |number: &str| Defect {
             number: number.to_owned(),

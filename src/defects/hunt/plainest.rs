@@ -80,7 +80,7 @@ pub fn options(solver: &str) -> usize {
 mod tests {
     use super::*;
     use crate::defects::hunt::source::Case;
-    use crate::defects::oracle::correctness::Kind;
+    use crate::defects::oracle::correctness::FindingKind;
     use crate::defects::oracle::scripted::Scripted;
     use msf_smt::smtlib::script::Script;
     use msf_solvers::solver::answer::Answer;
@@ -118,7 +118,7 @@ mod tests {
             plainest(&found, &[&none], (limit, Duration::ZERO), &interrupt).expect("a finding");
         assert_eq!(spent.0.finding, found.finding, "it would have to be asked twice");
         let of_two = Found {
-            finding: Finding { kind: Kind::Disagreement, ..found.finding.clone() },
+            finding: Finding { kind: FindingKind::Disagreement, ..found.finding.clone() },
             ..found.clone()
         };
         let (same, seconds) =

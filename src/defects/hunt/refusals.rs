@@ -37,8 +37,7 @@ impl Tally {
     /// something was compared, or found all the same, or the solvers took the scripts but decided
     /// none.
     pub fn nothing_compared(&self) -> Option<String> {
-        let is_refused =
-            self.instances > 0 && self.refused as f64 > NEARLY_ALL * self.instances as f64;
+        let is_refused = self.scripts > 0 && self.refused as f64 > NEARLY_ALL * self.scripts as f64;
         (is_refused && self.judged == 0 && self.findings.is_empty()).then(|| {
             let lines: Vec<String> = self
                 .refusals
@@ -56,7 +55,7 @@ impl Tally {
 
     /// How many scripts a solver was asked about: not all, if it is one of several configurations.
     fn asked_of(&self, solver: &str) -> u64 {
-        self.answers.get(solver).map_or(self.instances, |answers| answers.values().sum())
+        self.answers.get(solver).map_or(self.scripts, |answers| answers.values().sum())
     }
 }
 
@@ -64,10 +63,10 @@ impl Tally {
 mod tests {
     use super::*;
 
-    fn tally(instances: u64, refused: u64, judged: u64) -> Tally {
+    fn tally(scripts: u64, refused: u64, judged: u64) -> Tally {
         let refusals = Refusals { count: refused, words: "error (no strings)".to_owned() };
         let refusals = [("yices".to_owned(), refusals)].into();
-        Tally { instances, refusals, judged, refused, ..Tally::default() }
+        Tally { scripts, refusals, judged, refused, ..Tally::default() }
     }
 
     #[test]

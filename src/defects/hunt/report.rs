@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::Found;
-use crate::defects::oracle::correctness::{Finding, Kind};
+use crate::defects::oracle::correctness::{Finding, FindingKind};
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::defects::oracle::worth::ModelVerdict;
 use msf_smt::smtlib::dialect::Dialect;
@@ -13,19 +13,19 @@ use msf_support::markdown::{Table, fenced, plain, plain_cell};
 /// The texts that a finding's page shows.
 #[derive(Clone, Copy, Debug)]
 pub struct Texts<'a> {
-    /// The smallest instance, as the solver that is wrong reads it.
-    pub instance: &'a str,
+    /// The smallest script, as the solver that is wrong reads it.
+    pub script: &'a str,
     /// The assignment that satisfies it, as a model; empty if there is none.
     pub assignment: &'a str,
-    /// Why the solver is wrong about the smallest instance.
+    /// Why the solver is wrong about the smallest script.
     pub finding: &'a Finding,
-    /// The dialect of the instance, and of the model that the solver prints.
+    /// The dialect of the script, and of the model that the solver prints.
     pub dialect: Dialect,
-    /// What the solvers say about the smallest instance.
+    /// What the solvers say about the smallest script.
     pub testimonies: &'a [Testimony],
     /// What the solvers said when the finding was seen, if they do not say it again.
     pub seen: Option<&'a [Testimony]>,
-    /// Why the instance is no smaller, where that is not for want of a smaller one.
+    /// Why the script is no smaller, where that is not for want of a smaller one.
     pub size_note: Option<&'a str>,
 }
 
@@ -51,7 +51,7 @@ pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     if let Some(note) = texts.size_note {
         let _ = writeln!(page, "The script is {note}.\n");
     }
-    let _ = writeln!(page, "## Script\n\n{}", fenced("smt2", texts.instance));
+    let _ = writeln!(page, "## Script\n\n{}", fenced("smt2", texts.script));
     if !texts.assignment.is_empty() {
         let _ =
             writeln!(page, "This assignment satisfies it:\n\n{}", fenced("smt2", texts.assignment));
@@ -131,15 +131,15 @@ fn describe_answers(testimony: &Testimony) -> String {
 }
 
 /// The commands that show what is wrong with a testimony, a line each.
-fn commands(kind: Kind, testimony: &Testimony, dialect: Dialect) -> Vec<String> {
+fn commands(kind: FindingKind, testimony: &Testimony, dialect: Dialect) -> Vec<String> {
     let command = &testimony.command;
     // The answer of the solver's own check, and how it was asked for.
     let checked = testimony.own_check.as_ref().zip(testimony.check_command.as_ref());
     match kind {
-        Kind::Crash if matches!(testimony.crash(), Some((_, CrashOn::OwnCheck))) => {
+        FindingKind::Crash if matches!(testimony.crash(), Some((_, CrashOn::OwnCheck))) => {
             vec![checked.map_or(command, |(_, check)| check).clone()]
         }
-        Kind::InvalidModel | Kind::SolutionUnsoundness => {
+        FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => {
             let mut lines = vec![command.clone()];
             if matches!(testimony.verdict, ModelVerdict::Refuted(_)) {
                 lines = vec![

@@ -1,36 +1,36 @@
-//! How a hunt asks about an instance first: by fork servers, and under a ladder of limits.
+//! How a hunt asks about a script first: by fork servers, and under limits that adapt.
 
 use std::collections::HashMap;
 use std::time::Duration;
 
 use parking_lot::Mutex;
 
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 
-/// The ladder's first step, unless the solver is slow to start.
+/// The shortest limit, unless the solver is slow to start.
 const SHORTEST: Duration = Duration::from_millis(25);
 /// The first step is at least so many times the solver's quickest answer.
 const STARTS: u32 = 3;
 /// A limit after an answer, in times of that answer.
 const AFTER_ANSWER: f64 = 1.5;
 
-/// How instances are screened. A finding always comes from new processes under the whole limit.
+/// How scripts are screened. A finding always comes from new processes under the whole limit.
 #[derive(Debug)]
 pub(crate) enum Screening {
     /// Not at all: for scripts that somebody chose, of which none may be overlooked.
     Off,
     /// By fork servers, under the whole limit.
     Servers,
-    /// By fork servers, under the ladder's limits.
-    Ladder(Ladder),
+    /// By fork servers, under limits that adapt to each seed.
+    Adaptive(AdaptiveLimits),
 }
 
-/// Limits that follow what a solver needs for the instances of each seed. A few hard instances
+/// Limits that follow what a solver needs for the scripts of each seed. A few hard scripts
 /// would take most of the time otherwise, and one short limit for all would leave hard seeds
 /// untested.
 #[derive(Debug, Default)]
-pub(crate) struct Ladder(Mutex<HashMap<String, OfSolver>>);
+pub(crate) struct AdaptiveLimits(Mutex<HashMap<String, OfSolver>>);
 
 #[derive(Debug, Default)]
 struct OfSolver {
@@ -39,8 +39,8 @@ struct OfSolver {
     next: HashMap<String, Duration>,
 }
 
-impl Ladder {
-    /// The limit of a solver's next instance of a seed. A solver has the `whole` one until its
+impl AdaptiveLimits {
+    /// The limit of a solver's next script of a seed. A solver has the `whole` one until its
     /// first answer.
     pub(super) fn limit(&self, solver: &str, seed: &str, whole: Duration) -> Duration {
         match self.0.lock().get(solver) {
@@ -63,7 +63,7 @@ impl Ladder {
         let mut solvers = self.0.lock();
         let OfSolver { quickest, next } = solvers.entry(solver.to_owned()).or_default();
         let limit = match run.answer {
-            // Instances that ran side by side had the same limit, and each of them counts.
+            // Scripts that ran side by side had the same limit, and each of them counts.
             Answer::Timeout if limit < whole => {
                 whole.min(2 * limit.max(next.get(seed).copied().unwrap_or_default()))
             }
@@ -90,37 +90,37 @@ mod tests {
 
     const NEVER: u64 = 9999;
 
-    /// The limits of instances that need so many milliseconds.
-    fn limits(ladder: &Ladder, solver: &str, seed: &str, needed: &[u64]) -> Vec<u128> {
+    /// The limits of scripts that need so many milliseconds.
+    fn limits(adaptive: &AdaptiveLimits, solver: &str, seed: &str, needed: &[u64]) -> Vec<u128> {
         let whole = Duration::from_millis(500);
         let ask = |needed: Duration| {
-            let limit = ladder.limit(solver, seed, whole);
+            let limit = adaptive.limit(solver, seed, whole);
             let answer = if needed <= limit { Answer::Sat } else { Answer::Timeout };
             let run =
                 Timed { answer, cpu_seconds: needed.min(limit).as_secs_f64(), ..Timed::skipped() };
-            ladder.note(solver, seed, &run, limit, whole);
+            adaptive.note(solver, seed, &run, limit, whole);
             limit.as_millis()
         };
         needed.iter().copied().map(Duration::from_millis).map(ask).collect()
     }
 
     #[test]
-    fn a_hard_seed_gets_what_it_needs_and_a_hard_instance_does_not() {
-        let ladder = Ladder::default();
-        assert_eq!(limits(&ladder, "z3", "easy", &[4, NEVER, 4, 4]), [500, 25, 50, 25]);
-        assert_eq!(limits(&ladder, "z3", "hard", &[120; 6]), [25, 50, 100, 200, 180, 180]);
+    fn a_hard_seed_gets_what_it_needs_and_a_hard_script_does_not() {
+        let adaptive = AdaptiveLimits::default();
+        assert_eq!(limits(&adaptive, "z3", "easy", &[4, NEVER, 4, 4]), [500, 25, 50, 25]);
+        assert_eq!(limits(&adaptive, "z3", "hard", &[120; 6]), [25, 50, 100, 200, 180, 180]);
         assert_eq!(
-            limits(&ladder, "z3", "hopeless", &[NEVER; 7]),
+            limits(&adaptive, "z3", "hopeless", &[NEVER; 7]),
             [25, 50, 100, 200, 400, 500, 25]
         );
-        assert_eq!(limits(&ladder, "z3", "easy", &[4]), [25]);
+        assert_eq!(limits(&adaptive, "z3", "easy", &[4]), [25]);
     }
 
     #[test]
-    fn a_solver_that_starts_slowly_loses_no_instance_for_that() {
-        let ladder = Ladder::default();
-        limits(&ladder, "z3", "one", &[4]);
-        assert_eq!(limits(&ladder, "debug", "one", &[100]), [500]);
-        assert_eq!(limits(&ladder, "debug", "other", &[100, 100]), [300, 300]);
+    fn a_solver_that_starts_slowly_loses_no_script_for_that() {
+        let adaptive = AdaptiveLimits::default();
+        limits(&adaptive, "z3", "one", &[4]);
+        assert_eq!(limits(&adaptive, "debug", "one", &[100]), [500]);
+        assert_eq!(limits(&adaptive, "debug", "other", &[100, 100]), [300, 300]);
     }
 }

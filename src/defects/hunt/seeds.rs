@@ -10,7 +10,7 @@ use parking_lot::Mutex;
 use crate::defects::oracle::OracleError;
 use msf_smt::smtlib::script::Script;
 
-/// The scripts that instances are made of.
+/// The seeds that a hunt's scripts are made of.
 pub trait Seeds: Debug + Sync {
     /// How many there are.
     fn count(&self) -> usize;

@@ -5,7 +5,7 @@
 use super::Found;
 use super::witness::Witness;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::correctness::{Finding, Kind, Truth};
+use crate::defects::oracle::correctness::{Finding, FindingKind, Truth};
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
@@ -104,7 +104,7 @@ impl<'a> Shown<'a> {
 /// Whether the finding is a crash that did not come when the solver was asked again.
 fn crashed_once(finding: &Finding, testimonies: &[Testimony]) -> bool {
     let guilty = testimonies.iter().find(|each| finding.solvers.first() == Some(&each.solver));
-    finding.kind == Kind::Crash
+    finding.kind == FindingKind::Crash
         && guilty.and_then(Testimony::crash).is_some_and(|(_, on)| on == CrashOn::Once)
 }
 
@@ -113,7 +113,7 @@ fn not_again(found: &Found) -> Finding {
     match finding.kind {
         // It says so already.
         _ if crashed_once(&finding, &found.testimonies) => {}
-        Kind::Crash => finding.because += ", but not in every run",
+        FindingKind::Crash => finding.because += ", but not in every run",
         _ => finding.because += ": seen once, and not reproduced",
     }
     finding

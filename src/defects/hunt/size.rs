@@ -1,11 +1,11 @@
-//! How large an instance is, in the measures of STORM's Table 4.
+//! How large a script is, in the measures of STORM's Table 4.
 
 use msf_smt::operator::storm::depth;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 
-/// The size of an instance.
+/// The size of a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct InstanceSize {
+pub struct ScriptSize {
     /// Bytes of its text.
     pub bytes: usize,
     /// Assertions.
@@ -14,11 +14,11 @@ pub struct InstanceSize {
     pub depth: u32,
 }
 
-impl InstanceSize {
+impl ScriptSize {
     /// The size of the script with this text; `None` if it is no script.
-    pub fn of(text: &str) -> Option<InstanceSize> {
+    pub fn of(text: &str) -> Option<ScriptSize> {
         let script = parse(text, "instance", &ParseOptions::default()).ok()?;
-        Some(InstanceSize {
+        Some(ScriptSize {
             bytes: text.len(),
             assertions: script.assertions().count(),
             depth: depth(&script),
@@ -35,9 +35,9 @@ mod tests {
         let text = "(declare-fun x () Int)\n(assert (= (+ x 1) 2))\n\
                     (assert (not (and (= x 1) (or (= x 2) (= x 3)))))\n";
         assert_eq!(
-            InstanceSize::of(text),
-            Some(InstanceSize { bytes: text.len(), assertions: 2, depth: 3 })
+            ScriptSize::of(text),
+            Some(ScriptSize { bytes: text.len(), assertions: 2, depth: 3 })
         );
-        assert_eq!(InstanceSize::of("(assert"), None);
+        assert_eq!(ScriptSize::of("(assert"), None);
     }
 }

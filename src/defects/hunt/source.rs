@@ -1,4 +1,4 @@
-//! Where instances come from: the seeds themselves, STORM's instances of them, or (`chains.rs`)
+//! Where scripts come from: the seeds themselves, STORM's scripts from them, or (`chains.rs`)
 //! mutants.
 
 use std::fmt::Debug;
@@ -11,7 +11,7 @@ use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::oracle::worth::{ModelVerdict, worth};
 use msf_smt::operator::declarations::is_status;
 use msf_smt::operator::storm::assignment::Assignments;
-use msf_smt::operator::storm::{Bounds, Pools, has_fragments, instances_for, prepared};
+use msf_smt::operator::storm::{Bounds, Pools, has_fragments, prepared, scripts_for};
 use msf_smt::semantics::evaluate::Limits;
 use msf_smt::semantics::interpretation::Interpretation;
 use msf_smt::smtlib::script::{Command, Script};
@@ -22,7 +22,7 @@ use msf_support::random::{FuzzRng, chance, rng_for};
 pub struct Case {
     /// The seed's name.
     pub seed: String,
-    /// Which instance of the seed it is, from 1.
+    /// Which script of the seed it is, from 1.
     pub number: u32,
     /// The script.
     pub script: Script,
@@ -80,7 +80,7 @@ impl Case {
     }
 }
 
-/// What makes instances.
+/// What makes scripts.
 pub trait Source: Sync {
     /// How many seeds there are.
     fn seeds(&self) -> usize;
@@ -90,14 +90,14 @@ pub trait Source: Sync {
         format!("seed {}", seed + 1)
     }
 
-    /// The instances of a seed in a round; `None` if it gives none. Equal arguments give equal
-    /// instances.
+    /// The scripts of a seed in a round; `None` if it gives none. Equal arguments give equal
+    /// scripts.
     ///
     /// # Errors
     /// Why the seed gives none in any round.
     fn cases(&self, seed: usize, round: u32) -> Result<Option<Vec<Case>>, Unusable>;
 
-    /// How many of its instances are so small that they may be asked about in one process.
+    /// How many of its scripts are so small that they may be asked about in one process.
     fn together(&self) -> usize {
         1
     }
@@ -157,24 +157,24 @@ impl Source for Themselves<'_> {
 pub struct StormSettings {
     /// The bounds of depth and assertions.
     pub bounds: Bounds,
-    /// The part of the instances that ask several times.
+    /// The part of the scripts that ask several times.
     pub incremental: f64,
-    /// NM, the instances of each seed; by the size of its pool if `None`.
-    pub instances: Option<u32>,
+    /// NM, the scripts of each seed; by the size of its pool if `None`.
+    pub scripts: Option<u32>,
     /// Decides all that is random.
     pub seed: u64,
 }
 
-/// Instances of one assignment, before the next seed's turn comes: a round.
-pub const INSTANCES_A_ROUND: u32 = 10;
+/// Scripts of one assignment, before the next seed's turn comes: a round.
+pub const SCRIPTS_A_ROUND: u32 = 10;
 
 /// Further assignments that are tried in a round if no fragment's truth is known under its own.
 /// Whether the evaluator can decide a quantified formula depends on the assignment, and a round
-/// without instances is a seed's last.
+/// without scripts is a seed's last.
 const FURTHER_ASSIGNMENTS: usize = 30;
 
 /// The largest NM, whatever a seed's pool is.
-const MOST_INSTANCES: u32 = 1000;
+const MOST_SCRIPTS: u32 = 1000;
 
 /// Who gives the first assignment of a seed, as a solver does in STORM's paper. It need not be a
 /// model: what holds under it is computed.
@@ -186,7 +186,7 @@ pub trait FirstAssignment: Debug + Sync {
     fn of(&self, script: &Script) -> Result<(Option<Interpretation>, f64), OracleError>;
 }
 
-/// STORM's instances: each round has an assignment of its own, of which the first is inclined to
+/// STORM's scripts: each round has an assignment of its own, of which the first is inclined to
 /// satisfy the seed, the second is any, the third is inclined to refute it, and so on.
 #[derive(Debug)]
 pub struct Storm<'a> {
@@ -261,9 +261,9 @@ impl Source for Storm<'_> {
     }
 
     fn cases(&self, seed: usize, round: u32) -> Result<Option<Vec<Case>>, Unusable> {
-        let StormSettings { bounds, incremental, instances, seed: master } = self.settings;
-        let first = round.saturating_mul(INSTANCES_A_ROUND);
-        if first >= instances.unwrap_or(MOST_INSTANCES) {
+        let StormSettings { bounds, incremental, scripts, seed: master } = self.settings;
+        let first = round.saturating_mul(SCRIPTS_A_ROUND);
+        if first >= scripts.unwrap_or(MOST_SCRIPTS) {
             return Ok(None);
         }
         let name = self.seeds.name(seed);
@@ -279,15 +279,15 @@ impl Source for Storm<'_> {
         let Some((assignment, pools)) = pools_under(&script, assignment, bounds, &mut rng) else {
             return Ok(None);
         };
-        // NM instances of a seed in all, over its rounds.
-        let most = instances.unwrap_or_else(|| instances_for(pools.initial().len()) as u32);
-        let instance = |number: u32| {
+        // NM scripts of a seed in all, over its rounds.
+        let most = scripts.unwrap_or_else(|| scripts_for(pools.initial().len()) as u32);
+        let case_of = |number: u32| {
             let asks_often = chance(&mut rng, incremental);
-            let instance = pools.instance(bounds, asks_often, &mut rng).compacted();
-            let case = Case::satisfied(name.clone(), number + 1, instance, assignment.clone());
+            let made = pools.script(bounds, asks_often, &mut rng).compacted();
+            let case = Case::satisfied(name.clone(), number + 1, made, assignment.clone());
             Case { seconds: if number == first { seconds } else { 0.0 }, ..case }
         };
-        let numbers = first..first.saturating_add(INSTANCES_A_ROUND).min(most.max(first));
-        Ok((!numbers.is_empty()).then(|| numbers.map(instance).collect()))
+        let numbers = first..first.saturating_add(SCRIPTS_A_ROUND).min(most.max(first));
+        Ok((!numbers.is_empty()).then(|| numbers.map(case_of).collect()))
     }
 }

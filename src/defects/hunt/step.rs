@@ -1,4 +1,4 @@
-//! A step of a hunt: a few seeds have their turns, and what was heard of their instances is
+//! A step of a hunt: a few seeds have their turns, and what was heard of their scripts is
 //! counted.
 
 use std::time::Duration;
@@ -19,13 +19,13 @@ use msf_support::isolate::isolated;
 /// Seeds that have their turns at once; not the number of threads, so that nothing depends on that.
 const SEEDS_AT_ONCE: usize = 8;
 
-/// What a few seeds have given, apart from their instances.
+/// What a few seeds have given, apart from their scripts.
 #[derive(Default)]
 pub(super) struct Step {
     begin: Position,
     /// The first turn of the following step.
     end: usize,
-    /// Its instances, with those that an earlier process has counted.
+    /// Its scripts, with those that an earlier process has counted.
     cases: usize,
     fruitful: bool,
     barren: u64,
@@ -34,7 +34,7 @@ pub(super) struct Step {
 }
 
 impl Step {
-    /// The step at this position, and its instances from there on.
+    /// The step at this position, and its scripts from there on.
     pub(super) fn make(
         source: &dyn Source,
         plan: &Plan<'_>,
@@ -86,7 +86,7 @@ impl Step {
     }
 }
 
-/// Counts instances in their order, up to the first about which not all solvers were asked. What is
+/// Counts scripts in their order, up to the first about which not all solvers were asked. What is
 /// found after that is kept, but not counted: a hunt that goes on finds it again.
 pub(super) struct Counting<'a> {
     plan: &'a Plan<'a>,

@@ -55,7 +55,7 @@ impl Outcome {
         })
     }
 
-    /// Of how many seeds of each logic each solver took the first instance; nothing where no seed
+    /// Of how many seeds of each logic each solver took the first script; nothing where no seed
     /// was counted.
     fn seeds_by_logic(&self) -> String {
         let solvers: BTreeSet<&String> =
@@ -122,11 +122,11 @@ fn table<K: Ord>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::defects::oracle::correctness::Kind;
+    use crate::defects::oracle::correctness::FindingKind;
 
     #[test]
     fn findings_are_counted_by_kind_logic_and_options() {
-        let mut outcome = Outcome::of_one(Kind::Crash, 9, 1.0);
+        let mut outcome = Outcome::of_one(FindingKind::Crash, 9, 1.0);
         let first = outcome.defects[0].clone();
         let with = |solvers: &[&str], kind, options, logic: Option<&str>| Defect {
             solvers: solvers.iter().map(|&name| name.to_owned()).collect(),
@@ -136,13 +136,13 @@ mod tests {
             ..first.clone()
         };
         outcome.defects = vec![
-            with(&["z3@4.8.10"], Kind::RefutationUnsoundness, 0, Some("QF_S")),
-            with(&["z3@4.8.10 rewriter.flat=false"], Kind::InvalidModel, 1, Some("QF_S")),
-            with(&["cvc4@1.6 -a -b -c -d"], Kind::Crash, 4, None),
-            with(&["cvc4@1.6", "z3@4.8.10"], Kind::Disagreement, 0, Some("QF_NIA")),
+            with(&["z3@4.8.10"], FindingKind::RefutationUnsoundness, 0, Some("QF_S")),
+            with(&["z3@4.8.10 rewriter.flat=false"], FindingKind::InvalidModel, 1, Some("QF_S")),
+            with(&["cvc4@1.6 -a -b -c -d"], FindingKind::Crash, 4, None),
+            with(&["cvc4@1.6", "z3@4.8.10"], FindingKind::Disagreement, 0, Some("QF_NIA")),
             Defect {
                 like: Some("002".into()),
-                ..with(&["z3@4.8.10 a=1 b=2"], Kind::InvalidModel, 2, Some("QF_S"))
+                ..with(&["z3@4.8.10 a=1 b=2"], FindingKind::InvalidModel, 2, Some("QF_S"))
             },
         ];
         for (number, defect) in (1..).zip(&mut outcome.defects) {

@@ -9,7 +9,7 @@ use super::hearing::Heard;
 use super::refusals::Refusals;
 use super::seeds::Unusable;
 use super::source::Case;
-use crate::defects::oracle::correctness::{Finding, Kind, programs};
+use crate::defects::oracle::correctness::{Finding, FindingKind, programs};
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::ModelVerdict;
 use msf_smt::smtlib::dialect::Dialect;
@@ -25,14 +25,15 @@ pub(super) const NO_LOGIC: &str = "none given";
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Tally {
-    /// Instances that were made and asked about.
-    pub instances: u64,
+    /// Scripts that were made and asked about.
+    #[serde(rename = "instances")]
+    pub scripts: u64,
     /// The same by seed, where a hunt keeps that ([`Plan::by_seed`](super::Plan::by_seed)).
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub asked: BTreeMap<String, u64>,
-    /// Of these, instances whose assignment does not satisfy them: a fault of ours. Always 0.
+    /// Of these, scripts whose assignment does not satisfy them: a fault of ours. Always 0.
     pub unsatisfied: u64,
-    /// Seeds that gave no instance, such as scripts without a fragment whose truth is known.
+    /// Seeds that gave no script, such as those without a fragment whose truth is known.
     pub barren_seeds: u64,
     /// Files among the seeds that are no scripts.
     pub unreadable_seeds: u64,
@@ -42,25 +43,25 @@ pub struct Tally {
     pub left_out: Vec<String>,
     /// The solvers' last answers, by solver and answer.
     pub answers: BTreeMap<String, BTreeMap<String, u64>>,
-    /// Seeds by logic and by who takes their first instance, options aside.
+    /// Seeds by logic and by who takes their first script, options aside.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub logics: BTreeMap<String, BTreeMap<String, u64>>,
     /// What each solver refused last, in its own words, and how many scripts it refused.
     pub refusals: BTreeMap<String, Refusals>,
-    /// Instances on which enough solvers answered to judge: two, or one where the truth is known or
+    /// Scripts on which enough solvers answered to judge: two, or one where the truth is known or
     /// nobody else is asked.
     pub judged: u64,
-    /// Instances on which too few solvers took the script for that.
+    /// Scripts that too few solvers took for that.
     pub refused: u64,
-    /// CPU seconds of all solvers that were asked about instances.
+    /// CPU seconds of all solvers that were asked about scripts.
     pub solver_seconds: f64,
     /// CPU seconds of solvers that minimising took.
     pub minimising_seconds: f64,
     /// Findings by kind, repetitions among them.
-    pub findings: BTreeMap<Kind, u64>,
-    /// The same by who has them, and the kind: on how many instances.
+    pub findings: BTreeMap<FindingKind, u64>,
+    /// The same by who has them, and the kind: on how many scripts.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub accused: BTreeMap<String, BTreeMap<Kind, u64>>,
+    pub accused: BTreeMap<String, BTreeMap<FindingKind, u64>>,
     /// Findings that the user's lists name as known, by the text that they are known by. They are
     /// no findings.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
@@ -69,17 +70,18 @@ pub struct Tally {
     pub excused: u64,
     /// Answers that contradict what a seed says of itself, a line each. They accuse nobody.
     pub against_status: Vec<String>,
-    /// Instances on which this program itself failed.
+    /// Scripts on which this program itself failed.
     pub internal_errors: Vec<InternalError>,
 }
 
-/// An instance on which this program itself failed.
+/// A script on which this program itself failed.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct InternalError {
     /// The seed's name.
     pub seed: String,
-    /// The instance of that seed; 0 if it failed to make one.
-    pub instance: u32,
+    /// The script of that seed; 0 if it failed to make one.
+    #[serde(rename = "instance")]
+    pub script_number: u32,
     /// What the failure said, and where it was.
     pub message: String,
     /// The script.
@@ -87,16 +89,16 @@ pub struct InternalError {
 }
 
 impl InternalError {
-    /// A failure on a seed, before there was an instance of it.
+    /// A failure on a seed, before there was a script of it.
     pub fn on_seed(seed: String, message: String) -> Self {
-        InternalError { seed, instance: 0, message, script: String::new() }
+        InternalError { seed, script_number: 0, message, script: String::new() }
     }
 
     /// A failure on a case.
     pub fn on(case: &Case, message: String) -> Self {
         // This dialect spells everything.
         let script = case.script.to_text(Dialect::SmtLib26).unwrap_or_default();
-        InternalError { seed: case.seed.clone(), instance: case.number, message, script }
+        InternalError { seed: case.seed.clone(), script_number: case.number, message, script }
     }
 }
 
@@ -152,9 +154,9 @@ impl Tally {
         }
     }
 
-    /// Counts an instance that was asked about, whatever came of it.
+    /// Counts a script that was asked about, whatever came of it.
     pub(super) fn note(&mut self, case: &Case, by_seed: bool) {
-        self.instances += 1;
+        self.scripts += 1;
         self.solver_seconds += case.seconds;
         if by_seed {
             *self.asked.entry(case.seed.clone()).or_default() += 1;
@@ -170,7 +172,7 @@ impl Tally {
         }
     }
 
-    /// Counts a seed, by its first instance, for all who take it.
+    /// Counts a seed, by its first script, for all who take it.
     fn count_logic(&mut self, case: &Case, heard: &Heard) {
         let taking = heard.testimonies.iter().filter(|each| !each.timed.answer.is_refusal());
         let names: Vec<String> = taking.map(|each| each.solver.clone()).collect();
@@ -184,7 +186,7 @@ impl Tally {
         }
     }
 
-    /// Counts an instance, and what was said of it.
+    /// Counts a script, and what was said of it.
     pub(super) fn count(&mut self, case: &Case, heard: &Heard, by_seed: bool) {
         self.note(case, by_seed);
         self.excused += heard.excused;

@@ -33,21 +33,21 @@ fn seeds() -> Vec<(String, Script)> {
 fn run(
     source: &dyn Source,
     provers: &[&dyn Prover],
-    instances: u64,
+    scripts: u64,
     jobs: usize,
 ) -> (Tally, Vec<Found>) {
-    run_within(None, source, provers, instances, jobs)
+    run_within(None, source, provers, scripts, jobs)
 }
 
 fn run_within(
     budget: Option<Duration>,
     source: &dyn Source,
     provers: &[&dyn Prover],
-    instances: u64,
+    scripts: u64,
     jobs: usize,
 ) -> (Tally, Vec<Found>) {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs).build().expect("threads");
-    let plan = Plan { instances, budget, ..Plan::new(Duration::from_secs(1), &pool) };
+    let plan = Plan { scripts, budget, ..Plan::new(Duration::from_secs(1), &pool) };
     let (mut list, mut state) = (List::default(), State::default());
     hunt(source, provers, &plan, &Screening::Off, &mut list, &mut state, &Interrupt::new())
         .expect("no solver runs");
@@ -85,7 +85,7 @@ fn storm(seed: u64) -> Storm<'static> {
     let settings = StormSettings {
         bounds: msf_smt::operator::storm::Bounds::default(),
         incremental: 0.5,
-        instances: None,
+        scripts: None,
         seed,
     };
     Storm::new(&*SEEDS, settings)
@@ -96,35 +96,35 @@ fn an_assignment_that_decides_no_fragment_does_not_end_a_seed() {
     let seeds = parsed(include_str!("../../../experiments/typefuzz/quantifiers-alternate.smt2"));
     let bounds = msf_smt::operator::storm::Bounds::default();
     let storm =
-        Storm::new(&seeds, StormSettings { bounds, incremental: 0.0, instances: None, seed: 1 });
+        Storm::new(&seeds, StormSettings { bounds, incremental: 0.0, scripts: None, seed: 1 });
     for round in 0..10 {
         assert!(storm.cases(0, round).expect("a usable seed").is_some(), "round {round}");
     }
 }
 
 #[test]
-fn every_instance_of_storm_is_satisfied_and_a_wrong_unsat_is_found() {
+fn every_script_of_storm_is_satisfied_and_a_wrong_unsat_is_found() {
     let allergic = Scripted::new("allergic", |text| refuted(text, "str.replace")).taking(0.5);
     let (tally, found) = run(&storm(1), &[&allergic], 100, 2);
-    assert_eq!((tally.instances, tally.unsatisfied, tally.barren_seeds), (100, 0, 0));
+    assert_eq!((tally.scripts, tally.unsatisfied, tally.barren_seeds), (100, 0, 0));
     assert!(!found.is_empty());
-    assert!(found.iter().all(|each| each.finding.kind == Kind::RefutationUnsoundness));
-    assert_eq!(tally.findings[&Kind::RefutationUnsoundness], found.len() as u64);
+    assert!(found.iter().all(|each| each.finding.kind == FindingKind::RefutationUnsoundness));
+    assert_eq!(tally.findings[&FindingKind::RefutationUnsoundness], found.len() as u64);
     assert_eq!(tally.answers["allergic"]["unsat"], found.len() as u64);
 }
 
 #[test]
 fn a_budget_binds_asking_and_minimising() {
-    // Half a second an answer: eight answers are four seconds, and no group of instances is asked
+    // Half a second an answer: eight answers are four seconds, and no group of scripts is asked
     // about beyond them.
     let quiet = Scripted::new("quiet", |text| refuted(text, "nothing at all")).taking(0.5);
     let (tally, _) = run_within(Some(Duration::from_secs(4)), &storm(1), &[&quiet], 100, 1);
-    assert_eq!((tally.instances, tally.solver_seconds), (8, 4.0));
+    assert_eq!((tally.scripts, tally.solver_seconds), (8, 4.0));
     // Each finding takes a second more.
     let allergic = Scripted::new("allergic", |text| refuted(text, "(")).taking(0.5);
     let (tally, found) = run_within(Some(Duration::from_secs(4)), &storm(1), &[&allergic], 100, 1);
     assert_eq!((tally.minimising_seconds, found.len()), (8.0, 8), "what was asked about is kept");
-    assert_eq!(tally.instances, 8);
+    assert_eq!(tally.scripts, 8);
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn a_hunt_does_not_depend_on_the_number_of_threads() {
 }
 
 #[test]
-fn later_steps_are_asked_about_while_one_instance_waits() {
+fn later_steps_are_asked_about_while_one_script_waits() {
     static ASKED: AtomicUsize = AtomicUsize::new(0);
     let waits_for_the_others = |text: &str| {
         ASKED.fetch_add(1, Ordering::Relaxed);
@@ -174,7 +174,7 @@ fn later_steps_are_asked_about_while_one_instance_waits() {
 
     let prover = Scripted::new("waiting", waits_for_the_others);
     let (tally, _) = run(&Themselves::new(&seeds), &[&prover], u64::MAX, 2);
-    assert_eq!((tally.instances, tally.internal_errors.len()), (100, 0));
+    assert_eq!((tally.scripts, tally.internal_errors.len()), (100, 0));
 }
 
 #[test]
@@ -195,14 +195,14 @@ fn a_finding_shrinks_under_its_truth() {
 }
 
 #[test]
-fn a_storm_ends_when_its_seeds_have_had_their_instances() {
+fn a_storm_ends_when_its_seeds_have_had_their_scripts() {
     let (tally, _) = run(
         &storm(7),
         &[&Scripted::new("quiet", |text| refuted(text, "nothing at all")).taking(0.5)],
         100_000,
         2,
     );
-    assert_eq!(tally.instances, 300, "NM of a small pool");
+    assert_eq!(tally.scripts, 300, "NM of a small pool");
 }
 
 #[test]
@@ -212,7 +212,7 @@ fn seeds_themselves_are_asked_about_once() {
         Scripted::new("other", |text| refuted(text, "nothing")).taking(0.5),
     );
     let (tally, found) = run(&Themselves::new(&seeds()), &[&one, &other], 100, 1);
-    assert_eq!((tally.instances, found.len()), (1, 0), "unsat against unknown is no contradiction");
+    assert_eq!((tally.scripts, found.len()), (1, 0), "unsat against unknown is no contradiction");
 }
 
 /// A bit-vector script with these own words before the question.
@@ -235,7 +235,7 @@ fn nobody_is_accused_of_giving_up_as_the_script_itself_told_it_to() {
         let (tally, found) =
             run(&Themselves::new(&bit_vectors(option, question)), &[&solver], 10, 1);
         assert!(found.is_empty(), "{question}: {:?}", found[0].finding);
-        assert_eq!((tally.instances, tally.excused), (1, 1));
+        assert_eq!((tally.scripts, tally.excused), (1, 1));
         assert_eq!(
             tally.answers["obedient"].get("unknown"),
             Some(&1),
@@ -276,7 +276,7 @@ fn a_defect_that_persists_without_own_options_is_reported_without_them() {
     let seeds = bit_vectors("(set-option :smt.relevancy 0)\n", "(check-sat-using smt)");
     let (tally, found) = run(&Themselves::new(&seeds), &[&stubborn], 10, 1);
     assert_eq!((found.len(), tally.excused), (1, 0));
-    assert_eq!(found[0].finding.kind, Kind::Incompleteness);
+    assert_eq!(found[0].finding.kind, FindingKind::Incompleteness);
     let text = found[0].case.script.print();
     assert!(
         text.contains("(check-sat)") && !text.contains("using") && !text.contains("relevancy"),
@@ -309,9 +309,9 @@ fn an_answer_against_the_status_of_a_seed_is_mentioned_and_accuses_nobody() {
     assert!(outcome.text().contains(&format!("note: {}\n", line("agrees"))), "{}", outcome.text());
     let (yes, no) = (Scripted::new("yes", |_| Answer::Sat), Scripted::new("no", |_| Answer::Unsat));
     let (_, found) = run(&Themselves::new(&seeds), &[&yes, &no], 10, 1);
-    assert_eq!(found[0].finding.kind, Kind::Disagreement);
+    assert_eq!(found[0].finding.kind, FindingKind::Disagreement);
     let texts = report::Texts {
-        instance: "",
+        script: "",
         assignment: "",
         finding: &found[0].finding,
         dialect: Dialect::SmtLib26,
@@ -330,7 +330,7 @@ fn a_hunt_that_is_stopped_at_any_finding_goes_on_as_if_it_had_not_been() {
     let text = |found: &Found| found.case.script.print();
     let texts = |found: &[Found]| found.iter().map(text).collect::<Vec<_>>();
     let pool = rayon::ThreadPoolBuilder::new().num_threads(3).build().expect("threads");
-    let plan = Plan { instances: 60, ..Plan::new(Duration::from_secs(1), &pool) };
+    let plan = Plan { scripts: 60, ..Plan::new(Duration::from_secs(1), &pool) };
     let (mut state, mut counted, mut stops) = (State::default(), Vec::new(), 0);
     loop {
         let interrupt = Interrupt::new();
@@ -379,7 +379,7 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
     let seeds = OneInTwo(bit_vectors("", "(check-sat)"));
     let says_sat = Scripted::new("says sat", |_| Answer::Sat);
     let (tally, _) = run(&Themselves::new(&seeds), &[&says_sat], 100, 2);
-    assert_eq!((tally.instances, tally.unreadable_seeds, tally.barren_seeds), (10, 10, 0));
+    assert_eq!((tally.scripts, tally.unreadable_seeds, tally.barren_seeds), (10, 10, 0));
     assert_eq!(
         (tally.left_out.len(), tally.left_out[1].as_str()),
         (8, "2.smt2: the file is empty")
@@ -388,7 +388,7 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
     let order: Vec<usize> = (0..20).rev().collect();
     let plan = Plan {
-        instances: 1,
+        scripts: 1,
         order: Some(&order),
         by_seed: true,
         ..Plan::new(Duration::from_secs(1), &pool)
@@ -407,10 +407,10 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
     assert_eq!(state.tally.asked.keys().collect::<Vec<_>>(), ["19.smt2"]);
 }
 
-/// A finding of STORM's, of which this part of the instances asks several times.
+/// A finding of STORM's, of which this part of the scripts asks several times.
 fn first_found(solver: &dyn Prover, incremental: f64, shows: impl Fn(&Script) -> bool) -> Found {
     let bounds = msf_smt::operator::storm::Bounds::default();
-    let settings = StormSettings { bounds, incremental, instances: None, seed: 5 };
+    let settings = StormSettings { bounds, incremental, scripts: None, seed: 5 };
     let (_, found) = run(&Storm::new(&seeds(), settings), &[solver], 60, 1);
     found.into_iter().find(|found| shows(&found.case.script)).expect("a finding")
 }

@@ -1,4 +1,4 @@
-//! Many small instances asked about in one process: where all solvers agree, that is all that is
+//! Many small scripts asked about in one process: where all solvers agree, that is all that is
 //! asked.
 //!
 //! Most of what a small formula costs is the start of a process. What a solver refuses, does not
@@ -15,7 +15,7 @@ use crate::defects::oracle::testimony::Testimony;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
-/// What was heard of instances that all provers agree on; none of the others. With it, the CPU
+/// What was heard of scripts that all provers agree on; none of the others. With it, the CPU
 /// seconds of all runs.
 ///
 /// # Errors

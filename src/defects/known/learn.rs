@@ -13,7 +13,7 @@ mod assertions;
 mod study;
 
 use self::study::Study;
-use super::pattern::{Pattern, Place};
+use super::pattern::{Pattern, PlaceholderKind};
 use super::sample::Sampler;
 use super::wider::widened;
 use crate::defects::oracle::OracleError;
@@ -225,7 +225,7 @@ fn has_operator_of(script: &Script, core: &Script, application: TermId) -> bool 
 
 /// Whether no variable occurs in a term, so that a solver can evaluate it.
 fn is_value(terms: &Terms, term: TermId) -> bool {
-    !Place::NotLiteral.takes(terms, term)
+    !PlaceholderKind::NotLiteral.takes(terms, term)
 }
 
 #[cfg(test)]

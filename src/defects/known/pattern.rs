@@ -18,7 +18,7 @@ const MOST_SIDES: usize = 4;
 
 /// What may stand at a place of a pattern.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Place {
+pub enum PlaceholderKind {
     /// Any term of the sort.
     Any,
     /// A term with a variable in it: a solver that evaluates what it knows is quick on a literal,
@@ -28,13 +28,13 @@ pub enum Place {
     Literal,
 }
 
-impl Place {
+impl PlaceholderKind {
     /// Whether `term` may stand here.
     pub(super) fn takes(self, terms: &Terms, term: TermId) -> bool {
         match self {
-            Place::Any => true,
-            Place::NotLiteral => has_variable(terms, term),
-            Place::Literal => !has_variable(terms, term),
+            PlaceholderKind::Any => true,
+            PlaceholderKind::NotLiteral => has_variable(terms, term),
+            PlaceholderKind::Literal => !has_variable(terms, term),
         }
     }
 }
@@ -56,7 +56,7 @@ pub struct Pattern {
     /// What it is called.
     pub name: Symbol,
     /// The places by name; in `terms` they are bound variables, which have their sorts.
-    pub(super) places: Vec<(Symbol, Place)>,
+    pub(super) places: Vec<(Symbol, PlaceholderKind)>,
     /// The arena of `root`, which has no other terms.
     pub(super) terms: Terms,
     /// The application.
@@ -214,14 +214,14 @@ impl Pattern {
     }
 
     /// The places with their sorts and what they take, those that occur in the application.
-    pub(super) fn places(&self) -> impl Iterator<Item = (Symbol, Sort, Place)> + '_ {
+    pub(super) fn places(&self) -> impl Iterator<Item = (Symbol, Sort, PlaceholderKind)> + '_ {
         let sorts = self.terms.free_variables(self.root);
         let sort =
             move |name: Symbol| sorts.iter().find(|(each, _)| *each == name).map(|&(_, sort)| sort);
         self.places.iter().filter_map(move |&(name, place)| Some((name, sort(name)?, place)))
     }
 
-    fn place(&self, head: Head) -> Option<Place> {
+    fn place(&self, head: Head) -> Option<PlaceholderKind> {
         let Head::Bound(name) = head else { return None };
         self.places.iter().find(|(place, _)| *place == name).map(|&(_, place)| place)
     }

@@ -2,7 +2,7 @@
 //! of it; or, of a pattern of assertions, these and a random one about a variable of theirs.
 
 use super::asserted::parts;
-use super::pattern::{Pattern, Place};
+use super::pattern::{Pattern, PlaceholderKind};
 use msf_smt::generator::layered::parameters::Parameters as LayeredParameters;
 use msf_smt::generator::{Grammar, Layered, Parameters, Preset, Scope, StringGenerator};
 use msf_smt::smtlib::fragment::Fragment;
@@ -135,13 +135,13 @@ impl Sampler {
             let with_literal = match place {
                 // No solver declares variables of this sort.
                 _ if sort == Sort::REGLAN => true,
-                Place::Any => chance(rng, LITERAL),
-                Place::NotLiteral => false,
-                Place::Literal => true,
+                PlaceholderKind::Any => chance(rng, LITERAL),
+                PlaceholderKind::NotLiteral => false,
+                PlaceholderKind::Literal => true,
             };
             let filling = match with_literal.then(|| self.literal(terms, sort, rng)).flatten() {
                 Some(literal) => literal,
-                None if place == Place::Literal => return None,
+                None if place == PlaceholderKind::Literal => return None,
                 None => variables.fresh(terms, sort),
             };
             fillings.push((name, filling));

@@ -12,7 +12,7 @@
 use std::fmt;
 
 use super::asserted;
-use super::pattern::{Pattern, Place};
+use super::pattern::{Pattern, PlaceholderKind};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{self, ParseOptions};
 use msf_smt::smtlib::script::{Command, Definition, Script};
@@ -26,8 +26,8 @@ const OR_WIDER: &str = ":or-wider";
 /// The attribute of what a script has to assert, each part of a conjunction for itself.
 const ASSERTIONS: &str = ":assertions";
 /// The attributes of places.
-const ATTRIBUTES: [(&str, Place); 2] =
-    [(":not-literal", Place::NotLiteral), (":literal", Place::Literal)];
+const ATTRIBUTES: [(&str, PlaceholderKind); 2] =
+    [(":not-literal", PlaceholderKind::NotLiteral), (":literal", PlaceholderKind::Literal)];
 
 /// Why a text holds no patterns.
 #[derive(Debug, thiserror::Error)]
@@ -86,7 +86,7 @@ impl fmt::Display for Pattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut script = Script::new();
         let places: Vec<_> = self.places().collect();
-        let annotation = |place: Place| {
+        let annotation = |place: PlaceholderKind| {
             ATTRIBUTES.into_iter().find(|(_, kind)| *kind == place).map(|(name, _)| name)
         };
         let body = script.terms.rebuild(&self.terms, self.root, &mut |terms, term| {
@@ -149,7 +149,7 @@ pub(in crate::defects::known) fn read_one(text: &str) -> Pattern {
 
 fn pattern(definition: &Definition, terms: &Terms, file: &str) -> Result<Pattern, PatternError> {
     let mut places: Vec<_> =
-        definition.parameters.iter().map(|&(name, _)| (name, Place::Any)).collect();
+        definition.parameters.iter().map(|&(name, _)| (name, PlaceholderKind::Any)).collect();
     let mut own = Terms::new();
     // What is said of the whole is no part of it.
     let (said, body) = match (terms.head(definition.body), terms.arguments(definition.body)) {

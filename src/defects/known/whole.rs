@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::asserted::conjuncts;
-use super::pattern::{Pattern, Place};
+use super::pattern::{Pattern, PlaceholderKind};
 use super::text::read;
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::symbol::Symbol;
@@ -18,7 +18,7 @@ pub(crate) fn of_whole(script: &Script, name: &str) -> Option<Pattern> {
     let (mut terms, mut places, mut seen) = (Terms::new(), Vec::new(), FxHashSet::default());
     let root = terms.rebuild(&script.terms, root, &mut |terms, term| {
         let Head::Constant(variable) = script.terms.head(term) else { return None };
-        places.extend(seen.insert(variable).then_some((variable, Place::NotLiteral)));
+        places.extend(seen.insert(variable).then_some((variable, PlaceholderKind::NotLiteral)));
         Some(terms.bound(variable, script.terms.sort(term)))
     });
     let pattern =

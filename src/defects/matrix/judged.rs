@@ -1,9 +1,9 @@
-//! One instance on all solvers, where what counts is whether their answers and models are right.
+//! One script on all solvers, where what counts is whether their answers and models are right.
 
 use std::time::Duration;
 
 use super::{Cell, Run, Subject, Verdict, or_cell};
-use crate::defects::oracle::correctness::{Kind, Truth};
+use crate::defects::oracle::correctness::{FindingKind, Truth};
 use crate::defects::oracle::each_query::{Accusation, AnswerCheck};
 use crate::defects::oracle::model::as_judged;
 use crate::defects::oracle::prover::Prover;
@@ -75,9 +75,9 @@ fn judged(
     // The first one about a query stands.
     for Accusation { finding, query, .. } in accusations.iter().filter(is_against_it).rev() {
         let (verdict, answer) = match finding.kind {
-            Kind::Crash => (Verdict::Fails, Answer::Crash(String::new())),
-            Kind::InvalidModel => (Verdict::Wrong, Answer::InvalidModel(String::new())),
-            Kind::RefutationUnsoundness => (Verdict::Wrong, Answer::Unsat),
+            FindingKind::Crash => (Verdict::Fails, Answer::Crash(String::new())),
+            FindingKind::InvalidModel => (Verdict::Wrong, Answer::InvalidModel(String::new())),
+            FindingKind::RefutationUnsoundness => (Verdict::Wrong, Answer::Unsat),
             _ => (Verdict::Wrong, Answer::Sat),
         };
         let query = query

@@ -10,7 +10,7 @@ use super::{Matrix, Verdict, family};
 pub struct Release {
     /// Its name.
     pub solver: String,
-    /// How many instances it is bad on, by what it does.
+    /// How many scripts it is bad on, by what it does.
     pub defects: BTreeMap<Verdict, usize>,
     /// On how many of these it is the first of its name, in the order of the columns.
     pub new: usize,
@@ -19,7 +19,7 @@ pub struct Release {
 }
 
 impl Release {
-    /// How many instances it is bad on.
+    /// How many scripts it is bad on.
     pub fn total(&self) -> usize {
         self.defects.values().sum()
     }
@@ -52,7 +52,7 @@ impl Matrix {
         releases
     }
 
-    /// What solvers do on instances on which they are bad, each once, in a fixed order.
+    /// What solvers do on scripts on which they are bad, each once, in a fixed order.
     pub fn kinds_of_defect(&self) -> Vec<Verdict> {
         let bad = self.rows.iter().flat_map(|row| &row.cells).map(|cell| cell.verdict);
         let mut kinds: Vec<Verdict> =

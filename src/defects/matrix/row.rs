@@ -1,4 +1,4 @@
-//! The runs of all solvers on one instance, compared query by query.
+//! The runs of all solvers on one script, compared query by query.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use crate::defects::oracle::optima::{Optimum, list_other_optima};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::{NO_QUERY, has_warm_up, listed};
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::is_same_file;
 use msf_solvers::solver::profile::Version;
@@ -17,7 +17,7 @@ use msf_support::text::add_clause;
 /// What the detail of a cell begins with if the script has several queries.
 pub(super) const QUERY: &str = "query ";
 
-/// One solver on one instance.
+/// One solver on one script.
 #[derive(Default)]
 pub(super) struct Run {
     /// One for each query, or one for all. Never empty.
@@ -121,7 +121,7 @@ impl Row {
     /// The row of the first query with a regression, else with a contradiction, a bad solver or no
     /// answer; else of the last. A warm-up that nobody decides does not count.
     pub(super) fn of(
-        Subject { name: instance, script, .. }: &Subject,
+        Subject { name, script, .. }: &Subject,
         runs: &[Run],
         provers: &[&dyn Prover],
         measure: Measure,
@@ -134,7 +134,7 @@ impl Row {
         let losses: Vec<bool> = (0..runs.len()).map(has_loss).collect();
         let at = |query| {
             let cells = runs.iter().map(|run| run.at(query)).collect();
-            Row::of_query(instance, cells, provers, measure, &losses)
+            Row::of_query(name, cells, provers, measure, &losses)
         };
         let mut rows: Vec<Row> =
             (0..runs.iter().map(|run| run.cells.len()).max().unwrap_or(1)).map(at).collect();
@@ -182,21 +182,21 @@ impl Row {
 
     #[cfg(test)]
     pub(super) fn of_cells(
-        instance: &str,
+        name: &str,
         cells: Vec<Cell>,
         solvers: &[String],
         measure: Measure,
     ) -> Row {
         let named: Vec<_> = solvers
             .iter()
-            .map(|name| {
-                crate::defects::oracle::scripted::Scripted::new(name.clone().leak(), |_| {
+            .map(|solver| {
+                crate::defects::oracle::scripted::Scripted::new(solver.clone().leak(), |_| {
                     Answer::Sat
                 })
             })
             .collect();
         Row::of_query(
-            instance,
+            name,
             cells,
             &named.iter().map(|it| it as &dyn Prover).collect::<Vec<_>>(),
             measure,
@@ -206,7 +206,7 @@ impl Row {
 
     /// `losses` says which solvers have lost any query of the script. They are not good again.
     fn of_query(
-        instance: &str,
+        name: &str,
         cells: Vec<Cell>,
         provers: &[&dyn Prover],
         measure: Measure,
@@ -242,7 +242,7 @@ impl Row {
         });
         let named = |index: usize| provers[index].name().to_owned();
         Row {
-            instance: instance.to_owned(),
+            name: name.to_owned(),
             first_bad: bad.map(named),
             first_good: bad.and_then(good_after).map(named),
             regressed: regression.is_some(),

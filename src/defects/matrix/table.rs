@@ -28,7 +28,7 @@ impl Matrix {
         out
     }
 
-    /// A solver that is slow on some instance, and one that answers it: the last of each.
+    /// A solver that is slow on some script, and one that answers it: the last of each.
     pub fn slow_and_quick(&self) -> Option<(&str, &str)> {
         self.rows.iter().find_map(|row| {
             let last = |verdict| {
@@ -39,7 +39,7 @@ impl Matrix {
     }
 
     fn write(&self, out: &mut String) -> std::fmt::Result {
-        let mut table = Table::of(&self.rows).left("script", |row| plain_cell(&row.instance));
+        let mut table = Table::of(&self.rows).left("script", |row| plain_cell(&row.name));
         for (index, solver) in self.solvers.iter().enumerate() {
             table = table.right(&plain_cell(solver), |row| {
                 row.cells.get(index).map_or(String::new(), |cell| self.cell(cell, row))
@@ -56,10 +56,10 @@ impl Matrix {
 
         for row in &self.rows {
             if let Some(solver) = self.unstable_on(row) {
-                let (instance, solver) = (plain(&row.instance), plain(&solver));
+                let (name, solver) = (plain(&row.name), plain(&solver));
                 writeln!(
                     out,
-                    "{instance} is unstable: {solver} answers it only with some random seeds. \
+                    "{name} is unstable: {solver} answers it only with some random seeds. \
                      --perturb 10 counts them."
                 )?;
             }
@@ -67,7 +67,7 @@ impl Matrix {
                 writeln!(
                     out,
                     "{}: {one} and {other} contradict each other, marked with `!`.",
-                    plain(&row.instance)
+                    plain(&row.name)
                 )?;
             }
         }
@@ -76,8 +76,8 @@ impl Matrix {
         if !self.left_out.is_empty() {
             writeln!(out, "\nLeft out:\n")?;
         }
-        for LeftOut { instance, reason } in &self.left_out {
-            writeln!(out, "- {}: {}", plain(instance), plain(reason))?;
+        for LeftOut { name, reason } in &self.left_out {
+            writeln!(out, "- {}: {}", plain(name), plain(reason))?;
         }
         let noun = if self.unfinished == 1 { "script" } else { "scripts" };
         if self.unfinished > 0 {
@@ -120,7 +120,7 @@ impl Matrix {
                         out,
                         "{}- {}",
                         std::mem::take(&mut gap),
-                        plain(&format!("{}, {solver}: {detail}", row.instance))
+                        plain(&format!("{}, {solver}: {detail}", row.name))
                     )?;
                 }
             }
@@ -128,7 +128,7 @@ impl Matrix {
         Ok(())
     }
 
-    /// How many defects each solver has, where there are several instances to count.
+    /// How many defects each solver has, where there are several scripts to count.
     fn write_releases(&self, out: &mut String) -> std::fmt::Result {
         let kinds = self.kinds_of_defect();
         if self.rows.len() < 2 || self.solvers.len() < 2 || kinds.is_empty() {
@@ -186,7 +186,7 @@ mod tests {
             cell("sat", 0.25, Verdict::Answers),
         ];
         let left_out =
-            vec![LeftOut { instance: "bad".into(), reason: "bad.smt2:1:1: no command".into() }];
+            vec![LeftOut { name: "bad".into(), reason: "bad.smt2:1:1: no command".into() }];
         let matrix = Matrix {
             measure: Measure::Time,
             limit_seconds: 5.0,
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn several_instances_are_counted_by_solver() {
+    fn several_scripts_are_counted_by_solver() {
         let solvers = vec!["z3@1".to_owned(), "z3@2".to_owned()];
         let wrong = || cell("unsat", 0.012, Verdict::Wrong);
         let rows = [vec![wrong(), wrong()], vec![cell("sat", 0.25, Verdict::Answers), wrong()]];

@@ -11,7 +11,7 @@ use super::judge::{Judge, Run};
 use super::prover::Prover;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::{Command, Script};
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::ran_out_as_recorded;
 use msf_solvers::solver::answer::Answer;
 use msf_support::text::shortened;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 pub use super::judge::thresholds::REFERENCE_SHARE;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::{is_solved_as_recorded, ran_out};
 
 /// How a target fails to answer what the reference answers quickly.

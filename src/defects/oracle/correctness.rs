@@ -30,7 +30,7 @@ use msf_solvers::solver::profile::SolverSpec;
     clap::ValueEnum,
 )]
 #[serde(rename_all = "kebab-case")]
-pub enum Kind {
+pub enum FindingKind {
     /// `unsat`, although an assignment satisfies the script.
     RefutationUnsoundness,
     /// `sat` with an invalid model, where another solver says `unsat`.
@@ -45,27 +45,27 @@ pub enum Kind {
     Incompleteness,
 }
 
-impl Kind {
+impl FindingKind {
     /// The name in tables and folders: `refutation-unsoundness` and so on.
     pub fn name(self) -> &'static str {
         match self {
-            Kind::RefutationUnsoundness => "refutation-unsoundness",
-            Kind::SolutionUnsoundness => "solution-unsoundness",
-            Kind::InvalidModel => "invalid-model",
-            Kind::Crash => "crash",
-            Kind::Disagreement => "disagreement",
-            Kind::Incompleteness => "incompleteness",
+            FindingKind::RefutationUnsoundness => "refutation-unsoundness",
+            FindingKind::SolutionUnsoundness => "solution-unsoundness",
+            FindingKind::InvalidModel => "invalid-model",
+            FindingKind::Crash => "crash",
+            FindingKind::Disagreement => "disagreement",
+            FindingKind::Incompleteness => "incompleteness",
         }
     }
 
     /// Whether a solver is wrong for certain: not where nothing tells which of two it is, nor where
     /// one gives up.
     pub fn is_wrong(self) -> bool {
-        !matches!(self, Kind::Disagreement | Kind::Incompleteness)
+        !matches!(self, FindingKind::Disagreement | FindingKind::Incompleteness)
     }
 }
 
-impl fmt::Display for Kind {
+impl fmt::Display for FindingKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.name())
     }
@@ -75,7 +75,7 @@ impl fmt::Display for Kind {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Finding {
     /// Its kind.
-    pub kind: Kind,
+    pub kind: FindingKind,
     /// The solver that is wrong; of a disagreement those in the minority, or all that contradict
     /// each other.
     pub solvers: Vec<String>,
@@ -101,13 +101,14 @@ impl Finding {
     /// the same way. A wrong model is one whether another solver says `unsat` or nobody does; who
     /// is in the minority may change with the script.
     pub fn is_like(&self, other: &Finding) -> bool {
-        let is_of_model =
-            |kind: Kind| matches!(kind, Kind::InvalidModel | Kind::SolutionUnsoundness);
+        let is_of_model = |kind: FindingKind| {
+            matches!(kind, FindingKind::InvalidModel | FindingKind::SolutionUnsoundness)
+        };
         match self.kind {
-            Kind::InvalidModel | Kind::SolutionUnsoundness => {
+            FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => {
                 is_of_model(other.kind) && self.solvers == other.solvers
             }
-            Kind::Disagreement => {
+            FindingKind::Disagreement => {
                 other.kind == self.kind
                     && self.solvers.iter().any(|solver| other.solvers.contains(solver))
             }
@@ -213,7 +214,7 @@ fn crash(testimony: &Testimony) -> Option<Finding> {
         .map(str::to_owned)
         .collect();
     Some(Finding {
-        kind: Kind::Crash,
+        kind: FindingKind::Crash,
         solvers: vec![testimony.solver.clone()],
         because: format!("{} {when}", testimony.solver),
         evidence,
@@ -224,7 +225,7 @@ fn wrong_unsat(testimony: &Testimony, proof: &str) -> Option<Finding> {
     let question = testimony.answers.iter().position(|answer| answer == "unsat")?;
     let place = to_query(question, testimony.answers.len());
     Some(Finding {
-        kind: Kind::RefutationUnsoundness,
+        kind: FindingKind::RefutationUnsoundness,
         solvers: vec![testimony.solver.clone()],
         because: format!("{} answers unsat{place}, but {proof}", testimony.solver),
         evidence: Vec::new(),
@@ -251,15 +252,16 @@ fn wrong_model(testimony: &Testimony, all: &[Testimony], satisfiable: bool) -> O
     let solver = &testimony.solver;
     let (kind, because) = match opposed {
         Some(other) => (
-            Kind::SolutionUnsoundness,
+            FindingKind::SolutionUnsoundness,
             format!(
                 "{solver} answers sat with a model that does not hold, and {} answers unsat",
                 other.solver
             ),
         ),
-        None => {
-            (Kind::InvalidModel, format!("{solver} answers sat with a model that does not hold"))
-        }
+        None => (
+            FindingKind::InvalidModel,
+            format!("{solver} answers sat with a model that does not hold"),
+        ),
     };
     Some(Finding { kind, solvers: vec![solver.clone()], because, evidence })
 }
@@ -283,7 +285,7 @@ fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
         return None;
     }
     Some(Finding {
-        kind: Kind::Incompleteness,
+        kind: FindingKind::Incompleteness,
         solvers: vec![testimony.solver.clone()],
         because: format!("{} answers unknown{place}, and {logic} is decidable", testimony.solver),
         evidence: vec![reason.clone()],
@@ -318,7 +320,7 @@ fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
             std::cmp::Ordering::Equal => [sat.clone(), unsat.clone()].concat(),
         };
         return Some(Finding {
-            kind: Kind::Disagreement,
+            kind: FindingKind::Disagreement,
             solvers,
             because: format!(
                 "sat{} by {}; unsat by {}; no model decides",

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::OracleError;
 use super::caveats::Caveat;
-use super::correctness::{Finding, Kind, Truth, judge};
+use super::correctness::{Finding, FindingKind, Truth, judge};
 use super::model::{asking_for_model, without_own_options};
 use super::prover::Prover;
 use super::queries::{alone, to_query};
@@ -56,12 +56,14 @@ impl AnswerCheck<'_> {
             // Solvers by other authors may define it otherwise.
             Caveat::Extension(_) => {
                 mixes_families
-                    && findings.iter().all(|it| matches!(it.kind, Kind::Crash | Kind::Disagreement))
+                    && findings
+                        .iter()
+                        .all(|it| matches!(it.kind, FindingKind::Crash | FindingKind::Disagreement))
             }
             Caveat::Partial(_) => false,
         };
         if Caveat::all_of(script).iter().any(excuses) {
-            let crashes = findings.into_iter().filter(|finding| finding.kind == Kind::Crash);
+            let crashes = findings.into_iter().filter(|finding| finding.kind == FindingKind::Crash);
             return Ok((
                 crashes.map(|finding| Accusation { finding, query: None, alone: None }).collect(),
                 0.0,
@@ -84,7 +86,7 @@ impl AnswerCheck<'_> {
                 }));
             } else if asking_for_model(script).is_none() {
                 let is_wrong_sat = |it: &Finding| {
-                    it.kind == Kind::SolutionUnsoundness
+                    it.kind == FindingKind::SolutionUnsoundness
                         && saying("sat").any(|sat| it.solvers.contains(&sat.solver))
                 };
                 for finding in judge(Truth::Unknown, None, &again).into_iter().filter(is_wrong_sat)
@@ -101,7 +103,7 @@ impl AnswerCheck<'_> {
         let is_settled = all.iter().any(|it| it.query == first_disputed);
         let open = findings
             .into_iter()
-            .filter(|finding| !(is_settled && finding.kind == Kind::Disagreement));
+            .filter(|finding| !(is_settled && finding.kind == FindingKind::Disagreement));
         all.extend(open.map(|finding| Accusation { finding, query: None, alone: None }));
         Ok((all, seconds))
     }
@@ -115,7 +117,7 @@ pub(crate) fn plain_query(script: &Script, query: usize) -> Script {
 
 fn wrong_unsat(solver: &str, place: &str, proof: &Testimony) -> Finding {
     Finding {
-        kind: Kind::RefutationUnsoundness,
+        kind: FindingKind::RefutationUnsoundness,
         solvers: vec![solver.to_owned()],
         because: format!(
             "{solver} answers unsat{place}, but a model satisfies every assertion in force; {} \

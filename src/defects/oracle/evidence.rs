@@ -6,7 +6,7 @@ use super::machine::Machine;
 
 /// A script as one of the solvers reads it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Instance {
+pub struct PrintedScript {
     /// The dialect's name: `smtlib-2.5`.
     pub dialect: String,
     /// The script.
@@ -16,7 +16,7 @@ pub struct Instance {
 /// What a maintainer needs beside the commands to repeat a confirmation.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Inputs {
-    pub(crate) for_target: Instance,
-    pub(crate) for_reference: Instance,
+    pub(crate) for_target: PrintedScript,
+    pub(crate) for_reference: PrintedScript,
     pub(crate) machine: Machine,
 }

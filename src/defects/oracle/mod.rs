@@ -1,4 +1,4 @@
-//! Which evaluated instances are defects: the suspicion, its confirmation with evidence, and its
+//! Which evaluated scripts are defects: the suspicion, its confirmation with evidence, and its
 //! report; and which solvers are wrong.
 
 pub(crate) mod all_commands;

@@ -19,7 +19,7 @@ use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::printer::print_term;
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::Terms;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::random::rng_for;

@@ -1,6 +1,18 @@
 //! Confirmation of a performance defect: the target is slow in every run at the confirm limit, the
 //! reference is quick in every run, the reference's answer is verified, and the seed profile is
 //! taken.
+//!
+//! For example, with a limit of 2 s and a confirm limit of 60 s, these solver runs confirm a
+//! script:
+//!
+//! ```text
+//! target, 3 runs of 60 s            no answer in any
+//! reference, 3 runs                 `sat` after 0.1 s in each
+//! verification                      the reference's model satisfies the script
+//! target, 10 random seeds of 2 s    no answer on 9
+//! ```
+//!
+//! An answer on five of the random seeds would make the defect `seed-sensitive`.
 
 mod ledger;
 
@@ -22,7 +34,7 @@ use super::profile::{PROFILE_SEEDS, SeedProfile};
 use super::prover::{Prover, Question};
 use super::verification::{Contradiction, Verification, Verified, Verifiers};
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::candidate::{Failing, failing};
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 
 /// How many random seeds a profile tries: 1 to 10, because 0 is Z3's default.
 pub const PROFILE_SEEDS: u32 = 10;

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::model::{asking_for_model, without_own_options};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{Interrupt, ProcessError};
 

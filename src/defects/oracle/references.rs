@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::OracleError;
 use super::candidate::REFERENCE_SHARE;
-use super::evidence::Instance;
+use super::evidence::PrintedScript;
 use super::judge::Judge;
 use super::model_search::ModelSearch;
 use super::prover::{InstalledProver, Prover, Question, Reply};
@@ -31,21 +31,21 @@ impl Reference {
     }
 
     /// A script that it has read, as it reads it.
-    pub(crate) fn instance(&self, script: &Script) -> Instance {
+    pub(crate) fn printed(&self, script: &Script) -> PrintedScript {
         match self {
             Reference::Solver(solver) => as_read(script, solver),
             Reference::ModelSearch => {
                 let dialect = ModelSearch.dialect();
                 let text = script.to_text(dialect).unwrap_or_default();
-                Instance { dialect: dialect.name().to_owned(), text }
+                PrintedScript { dialect: dialect.name().to_owned(), text }
             }
         }
     }
 }
 
 /// A script that a solver has read, as it reads it.
-pub(crate) fn as_read(script: &Script, solver: &InstalledProver) -> Instance {
-    Instance {
+pub(crate) fn as_read(script: &Script, solver: &InstalledProver) -> PrintedScript {
+    PrintedScript {
         dialect: solver.dialect().name().to_owned(),
         text: text_for(script, solver.solver()).unwrap_or_default(),
     }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::OracleError;
 use super::prover::{Prover, Question, Reply};
 use msf_smt::smtlib::dialect::Dialect;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 

@@ -10,7 +10,7 @@ use super::model::asking_for_model;
 use super::prover::{Form, ModelReply, Prover, Question};
 use super::worth::{ModelVerdict, model_in, verdict};
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 

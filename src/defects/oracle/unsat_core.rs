@@ -9,7 +9,7 @@ use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::sort::Sort;
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::smtlib::term::{Head, Parts};
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 

@@ -4,6 +4,16 @@
 //! cost nearly all of the time: they are the steps that are accepted. So a reduction takes few,
 //! large steps ([`edit`]), looks at candidates under a small part of the limit, and makes sure of
 //! many steps at once ([`search`]).
+//!
+//! For example, the property is "the target is slow and the reference is quick", and the target is
+//! slow on any script that has `str.to_int` of a variable:
+//!
+//! ```text
+//! (assert (= y "a")) (assert (> (str.to_int (str.++ x y)) 7))    the script as it was found
+//! (assert (> (str.to_int (str.++ x y)) 7))                       kept: a command is dropped
+//! (assert (> 0 7))                                               rejected: the target is quick
+//! (assert (> (str.to_int x) 7))                                  kept: a term is replaced
+//! ```
 
 pub mod commands;
 pub(crate) mod concatenations;

@@ -49,7 +49,7 @@ impl Rigour {
 pub enum Judgement {
     /// It has the property.
     Holds,
-    /// It lacks it because the target now answers: the instance may be near one that has it.
+    /// It lacks it because the target now answers: the script may be near one that has it.
     TargetAnswers,
     /// It lacks it for another reason.
     Fails,

@@ -5,7 +5,7 @@ use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::TermId;
 use msf_solvers::evaluate::complexity::complexity_of_all_terms;
 
-/// The size of a script. Sizes compare field by field: what makes an instance hard to read comes
+/// The size of a script. Sizes compare field by field: what makes it hard to read comes
 /// first.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, serde::Serialize, serde::Deserialize,

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
-use super::terms::{Kind, levels};
+use super::terms::{StandIn, levels};
 use crate::defects::oracle::queries::alone;
 use msf_smt::operator::declarations::{assertion_indices, drop_unused};
 use msf_smt::operator::normal::{Opening, opened};
@@ -44,7 +44,7 @@ impl Search<'_> {
         let (mut level, mut sliced_at) = (0, self.size().tokens);
         while let Some(mut terms) = levels(self.best()).into_iter().nth(level) {
             terms.retain(|&term| self.best().terms.sort(term) == Sort::BOOL);
-            self.simplify_level(&terms, &[Kind::Constant, Kind::Argument])?;
+            self.simplify_level(&terms, &[StandIn::Constant, StandIn::Argument])?;
             level += 1;
             if self.size().tokens < sliced_at - sliced_at / 4 {
                 self.keep_core()?;

@@ -32,7 +32,7 @@ impl Search<'_> {
 
         let mut level = 0;
         while let Some(terms) = levels(self.best()).into_iter().nth(level) {
-            self.simplify_level(&terms, &Kind::ALL)?;
+            self.simplify_level(&terms, &StandIn::ALL)?;
             self.drop_neutral_constants()?;
             level += 1;
         }
@@ -42,7 +42,11 @@ impl Search<'_> {
 
     /// Simplifies terms of one level together: of several ways for each, all first ways, then all
     /// second ways…
-    pub(super) fn simplify_level(&mut self, terms: &[TermId], kinds: &[Kind]) -> Result<(), Stop> {
+    pub(super) fn simplify_level(
+        &mut self,
+        terms: &[TermId],
+        kinds: &[StandIn],
+    ) -> Result<(), Stop> {
         let mut draft = Draft::new(self.best());
         let mut made: Vec<Edit> = Vec::new();
         for kind in kinds {
@@ -81,7 +85,7 @@ impl Search<'_> {
     /// Terms that stand in several places: each place by itself, since all together could not be
     /// simplified.
     fn simplify_occurrences(&mut self) -> Result<(), Stop> {
-        for kind in Kind::ALL {
+        for kind in StandIn::ALL {
             let draft = &mut Draft::new(self.best());
             let mut uses = vec![0_u32; draft.script.terms.len()];
             let reached = levels(&draft.script).concat();
@@ -141,7 +145,7 @@ fn levels_with(script: &Script, named: impl Iterator<Item = TermId>) -> Vec<Vec<
 
 /// What may stand in the place of a term, the simplest first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
+pub enum StandIn {
     /// A constant of its sort.
     Constant,
     /// A variable that the script has.
@@ -154,18 +158,23 @@ pub enum Kind {
     Fresh,
 }
 
-impl Kind {
+impl StandIn {
     /// All kinds, in the order in which they are tried.
-    pub const ALL: [Kind; 5] =
-        [Kind::Constant, Kind::Variable, Kind::Argument, Kind::Descendant, Kind::Fresh];
+    pub const ALL: [StandIn; 5] = [
+        StandIn::Constant,
+        StandIn::Variable,
+        StandIn::Argument,
+        StandIn::Descendant,
+        StandIn::Fresh,
+    ];
 
     /// The ways to simplify `term` so.
     pub fn edits(self, draft: &mut Draft, term: TermId) -> Vec<Edit> {
         let sort = draft.script.terms.sort(term);
         let by: Vec<TermId> = match self {
-            Kind::Constant => constants(draft, sort),
-            Kind::Variable => variables(&draft.script, sort),
-            Kind::Argument => {
+            StandIn::Constant => constants(draft, sort),
+            StandIn::Variable => variables(&draft.script, sort),
+            StandIn::Argument => {
                 let terms = &draft.script.terms;
                 terms
                     .arguments(term)
@@ -174,8 +183,8 @@ impl Kind {
                     .filter(|&argument| can_stand_for(&draft.script, argument, term))
                     .collect()
             }
-            Kind::Descendant => descendants(&draft.script, term),
-            Kind::Fresh => {
+            StandIn::Descendant => descendants(&draft.script, term),
+            StandIn::Fresh => {
                 if draft.script.terms.arguments(term).is_empty()
                     || sort == Sort::UNKNOWN
                     || sort == Sort::REGLAN
@@ -191,7 +200,7 @@ impl Kind {
         // constant.
         let is_constant = is_leaf(&term)
             && !matches!(draft.script.terms.head(term), Head::Constant(_) | Head::Bound(_));
-        if is_constant && matches!(self, Kind::Variable | Kind::Fresh) {
+        if is_constant && matches!(self, StandIn::Variable | StandIn::Fresh) {
             return Vec::new();
         }
         by.into_iter().filter(|&by| by != term).map(|by| Edit::Replace(term, by)).collect()

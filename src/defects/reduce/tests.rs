@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use super::edit::{Draft, Edit};
 use super::property::{Judgement, Property, Rigour};
 use super::strategy::{Freedom, Strategy};
-use super::terms::{Kind, levels};
+use super::terms::{StandIn, levels};
 use super::*;
 use msf_smt::generator::{Generator, Parameters, StringGenerator};
 use msf_smt::smtlib::fragment::Fragment;
@@ -436,7 +436,7 @@ proptest! {
         let mut draft = Draft::new(&script);
         let mut edits: Vec<Edit> = Vec::new();
         for term in levels(&script).concat() {
-            for kind in Kind::ALL {
+            for kind in StandIn::ALL {
                 edits.extend(kind.edits(&mut draft, term));
             }
         }

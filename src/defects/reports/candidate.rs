@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::performance::RunRow;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_support::markdown::{fenced, plain};
 use msf_support::spreadsheet::without_formulas;
 
@@ -25,7 +25,7 @@ pub enum DefectState {
 pub struct DefectRecord {
     /// Number of the folder.
     pub number: u32,
-    /// The individual.
+    /// The script's number.
     pub id: u32,
     /// Its generation.
     pub generation: u32,
@@ -83,25 +83,25 @@ pub(crate) struct Imported {
     pub(crate) runs: Vec<[String; 10]>,
 }
 
-/// `report.md` of a candidate. `place` is a sentence on where the target was stuck.
+/// `report.md` of a candidate. `clues` is a sentence on where the target was stuck.
 pub(crate) fn candidate_report(
     record: &DefectRecord,
     search: &SearchResult,
-    place: Option<&str>,
-    instance: &str,
+    clues: Option<&str>,
+    script: &str,
 ) -> String {
     let DefectRecord { target, reference, id, generation, reason, .. } = record;
     format!(
         "# Candidate: {target} gives no answer in {limit} s of CPU time; {reference} says {answer} \
          in {seconds:.3} s\n\n\
          Found by the search (script {id}, generation {generation}), whose times are only \
-         indicative. {place}Not confirmed{why}.\n\n{instance}",
-        place = place.map(|it| format!("{it} ")).unwrap_or_default(),
+         indicative. {clues}Not confirmed{why}.\n\n{script}",
+        clues = clues.map(|it| format!("{it} ")).unwrap_or_default(),
         limit = search.limit_seconds,
         answer = search.reference.answer,
         seconds = search.reference.cpu_seconds,
         why = if reason.is_empty() { " yet".to_owned() } else { format!(": {}", plain(reason)) },
-        instance = fenced("smt2", instance.trim_end()),
+        script = fenced("smt2", script.trim_end()),
     )
 }
 

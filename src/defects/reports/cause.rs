@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::growth::GrowthReport;
 use super::related::Related;
-use super::{Diagnosis, Fold, Robustness};
+use super::{Diagnosis, Doubt, Robustness};
 use crate::defects::explain::Location;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
@@ -20,7 +20,7 @@ use msf_support::markdown::{cell, code, fenced, plain};
 pub(crate) struct CauseReport {
     /// A few words of Markdown.
     pub(crate) summary: String,
-    /// The operators that its witnesses need.
+    /// The operators that its reduced scripts need.
     pub(crate) operators: BTreeSet<String>,
     /// The commands that they need.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
@@ -36,7 +36,8 @@ pub(crate) struct CauseReport {
     pub(crate) support: Support,
     /// The defect's place in the list, from 1. It is 0 in a report from before format 6.
     pub(crate) rank: usize,
-    pub(crate) folded: Option<Fold>,
+    #[serde(rename = "folded")]
+    pub(crate) doubt: Option<Doubt>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) related: Option<Related>,
     #[serde(skip)]
@@ -104,7 +105,7 @@ impl CauseReport {
 
     /// Whether its law may count as evidence of a regression.
     pub(super) fn has_reliable_law(&self) -> bool {
-        self.folded.is_none()
+        self.doubt.is_none()
             && self.growth.as_ref().is_some_and(|it| it.law.is_fitted())
             && self.robustness_of_law() != Some(Robustness::Luck)
     }
@@ -196,8 +197,8 @@ impl CauseReport {
         if let Some(workaround) = self.diagnosis.as_ref().and_then(Diagnosis::describe_workaround) {
             let _ = write!(cause, " The option {workaround}.");
         }
-        if let Some(fold) = self.folded {
-            let _ = write!(cause, "\n\nThis defect is ranked last, because {}.", fold.reason());
+        if let Some(doubt) = self.doubt {
+            let _ = write!(cause, "\n\nThis defect is ranked last, because {}.", doubt.reason());
         }
         if let Some(function) = &self.changed_function {
             let run = if self.missing_rewrite {

@@ -8,7 +8,7 @@ use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Growth, WhereTime};
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
-use crate::defects::oracle::evidence::{Inputs, Instance};
+use crate::defects::oracle::evidence::{Inputs, PrintedScript};
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::performance::{Confirmed, NotConfirmed};
 use crate::defects::reduce::size::Size;
@@ -21,7 +21,8 @@ pub(crate) struct DefectReport {
     pub(crate) title: String,
     pub(crate) severity: Severity,
     /// The reduced script as the target reads it.
-    pub(crate) instance: String,
+    #[serde(rename = "instance")]
+    pub(crate) script: String,
     /// The scripts with this cause, the reported one first.
     pub(crate) members: Vec<Member>,
     /// Up to four further members, each with another symptom.
@@ -56,7 +57,7 @@ pub(crate) struct DefectReport {
     pub(crate) evidence: Option<Evidence>,
     /// The script before its reduction.
     #[serde(skip)]
-    pub(crate) as_found: Instance,
+    pub(crate) as_found: PrintedScript,
     /// The script's logic, if that is certain.
     #[serde(skip)]
     pub(crate) logic: Option<&'static str>,
@@ -95,7 +96,7 @@ impl Default for Evidence {
     }
 }
 
-/// A raw instance that is this defect.
+/// An unreduced script that is this defect.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Member {
     /// Its name: the file's, or the number that the run gave it.

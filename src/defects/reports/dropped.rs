@@ -1,4 +1,4 @@
-//! The instances that are in no defect, and why.
+//! The scripts that are in no defect, and why.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
@@ -9,28 +9,29 @@ use super::Stopped;
 use crate::defects::oracle::performance::Reason as Refusal;
 use msf_support::markdown::plain;
 
-/// With more dismissed instances than this, the list only counts them.
+/// With more dismissed scripts than this, the list only counts them.
 const MOST_NAMED: usize = 10;
 
 /// The fields are the keys of each of `dropped` in `triage.json`.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub(crate) struct Dropped {
-    pub(crate) instance: String,
+    #[serde(rename = "instance")]
+    pub(crate) name: String,
     pub(crate) reason: Reason,
     pub(crate) confirmed_by_run: bool,
 }
 
-/// Why an instance is in no defect. Files have its text.
+/// Why a script is in no defect. Files have its text.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Reason {
     NotTried(Stopped),
     /// It was not examined, and has the place of the defect with this number.
     Probably(usize),
-    /// It was not examined, and has the place of the instance of this name, which is in no defect.
+    /// It was not examined, and has the place of the script of this name, which is in no defect.
     Resembles(String),
     /// It was examined, but no script of its cause is reduced.
     Unreduced,
-    /// It is the same script as the instance of this name.
+    /// It is the same script as the one of this name.
     SameAs(String),
     Answered,
     Luck,
@@ -41,7 +42,7 @@ pub(crate) enum Reason {
     KnownCause(String),
     NotConfirmed(Refusal),
     /// The confirmation of another script with its cause has failed.
-    WitnessNotConfirmed(Refusal),
+    OtherNotConfirmed(Refusal),
     /// It cannot be read, a solver refuses it, or its times do not fit. The text says which.
     Unfit(String),
     /// This program failed on it.
@@ -57,7 +58,7 @@ impl Reason {
         )
     }
 
-    /// The words under which instances with this reason are counted.
+    /// The words under which scripts with this reason are counted.
     fn kind(&self) -> &'static str {
         match self {
             Reason::NotTried(_)
@@ -69,7 +70,7 @@ impl Reason {
             Reason::Luck => "luck",
             Reason::WrongReference => "the reference has a fault",
             Reason::KnownPattern(_) | Reason::KnownCause(_) => "known",
-            Reason::NotConfirmed(_) | Reason::WitnessNotConfirmed(_) => "not confirmed",
+            Reason::NotConfirmed(_) | Reason::OtherNotConfirmed(_) => "not confirmed",
             Reason::Unfit(_) => "unreadable, refused, or not slow for the target alone",
             Reason::Internal(_) => "internal error",
         }
@@ -95,7 +96,7 @@ impl fmt::Display for Reason {
             Reason::KnownPattern(name) => write!(f, "explained by the known pattern {name}"),
             Reason::KnownCause(name) => write!(f, "the same defect as the known {name}"),
             Reason::NotConfirmed(refusal) => write!(f, "{refusal}"),
-            Reason::WitnessNotConfirmed(refusal) => {
+            Reason::OtherNotConfirmed(refusal) => {
                 write!(f, "another script of its cause was not confirmed: {refusal}")
             }
             Reason::Unfit(why) => f.write_str(why),
@@ -110,7 +111,7 @@ impl Serialize for Reason {
     }
 }
 
-/// One line for each instance that a run has confirmed. The others are counted if they are many, or
+/// One line for each script that a run has confirmed. The others are counted if they are many, or
 /// were not tried.
 pub(super) fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Result {
     if !dropped.is_empty() {
@@ -125,9 +126,9 @@ pub(super) fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Resul
         write_counts(out, &named.extract_if(.., is_usual).collect::<Vec<_>>())?;
     }
 
-    for Dropped { instance, reason, confirmed_by_run } in named {
+    for Dropped { name, reason, confirmed_by_run } in named {
         let confirmed = if *confirmed_by_run { "confirmed by the run, but here " } else { "" };
-        writeln!(out, "- {}: {confirmed}{}", plain(instance), plain(&reason.to_string()))?;
+        writeln!(out, "- {}: {confirmed}{}", plain(name), plain(&reason.to_string()))?;
     }
 
     let count = |is_such: &dyn Fn(&Reason) -> bool| {
@@ -179,7 +180,7 @@ mod tests {
     #[test]
     fn many_dismissed_scripts_are_one_line_but_a_confirmed_one_keeps_its_own() {
         let dropped = |number: usize| Dropped {
-            instance: number.to_string(),
+            name: number.to_string(),
             reason: if number < 20 {
                 Reason::Answered
             } else {

@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use super::symptom::Words;
-use crate::defects::oracle::evidence::{Inputs, Instance};
+use crate::defects::oracle::evidence::{Inputs, PrintedScript};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::verification::Verification;
 use msf_support::markdown::{Table, cell, code, fenced, plain};
 
-/// One line that says which solver fails how on `instance`, and which does not.
-pub(crate) fn title(confirmed: &Confirmed, instance: &str) -> String {
+/// One line that says which solver fails how on `script`, and which does not.
+pub(crate) fn title(confirmed: &Confirmed, script: &str) -> String {
     let Confirmed { target, reference, answer, .. } = confirmed;
-    let fails = Words::of(confirmed, instance).in_title;
+    let fails = Words::of(confirmed, script).in_title;
     let time = seconds(confirmed.reference_seconds());
     format!("{target} {fails}; {reference} says {} in {time}", answer.name())
 }
@@ -41,7 +41,7 @@ struct Sections<'a> {
 
 impl Sections<'_> {
     fn write(&self, out: &mut String, cause: Option<&str>) -> std::fmt::Result {
-        self.write_instances(out)?;
+        self.write_scripts(out)?;
         cause.iter().try_for_each(|cause| writeln!(out, "{cause}"))?;
         self.write_evidence(out)?;
         self.write_profile(out)
@@ -53,7 +53,7 @@ impl Sections<'_> {
         self.write_verification(out)
     }
 
-    fn write_instances(&self, out: &mut String) -> std::fmt::Result {
+    fn write_scripts(&self, out: &mut String) -> std::fmt::Result {
         let Confirmed { target, reference, .. } = self.confirmed;
         let Inputs { for_target, for_reference, .. } = self.inputs;
         writeln!(out, "## Script\n")?;
@@ -67,10 +67,10 @@ impl Sections<'_> {
             )?;
         }
         if for_target.text == for_reference.text {
-            return write_instance(out, "Both solvers read the same text", for_target);
+            return write_printed(out, "Both solvers read the same text", for_target);
         }
-        write_instance(out, &format!("For {target}"), for_target)?;
-        write_instance(out, &format!("The same for {reference}"), for_reference)
+        write_printed(out, &format!("For {target}"), for_target)?;
+        write_printed(out, &format!("The same for {reference}"), for_reference)
     }
 
     fn write_commands(&self, out: &mut String) -> std::fmt::Result {
@@ -190,12 +190,12 @@ impl Sections<'_> {
     }
 }
 
-/// The section of a report on a reduced instance that shows the script as it was found.
-pub fn as_found(found: &Instance) -> String {
+/// The section of a report on a reduced script that shows it as it was found.
+pub fn as_found(found: &PrintedScript) -> String {
     let mut out = String::new();
     // A string cannot fail to be written to.
     let _ =
-        write_instance(&mut out, "\n## As it was found\n\nThe script before its reduction", found);
+        write_printed(&mut out, "\n## As it was found\n\nThe script before its reduction", found);
     out
 }
 
@@ -205,9 +205,9 @@ fn write_model(out: &mut String, model: &Model) -> std::fmt::Result {
     writeln!(out, "{}", fenced("", &lines.join("\n")))
 }
 
-fn write_instance(out: &mut String, heading: &str, instance: &Instance) -> std::fmt::Result {
-    let (dialect, text) = (&instance.dialect, fenced("smt2", instance.text.trim_end()));
-    writeln!(out, "{heading} ({dialect}, {} bytes):\n\n{text}", instance.text.len())
+fn write_printed(out: &mut String, heading: &str, printed: &PrintedScript) -> std::fmt::Result {
+    let (dialect, text) = (&printed.dialect, fenced("smt2", printed.text.trim_end()));
+    writeln!(out, "{heading} ({dialect}, {} bytes):\n\n{text}", printed.text.len())
 }
 
 /// Seconds with three significant decimals at least where runs are short.

@@ -11,13 +11,13 @@ use crate::defects::reduce::property::Spent;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Purpose {
-    /// Whether an instance is slow at all.
+    /// Whether a script is slow at all.
     FirstLooks,
     /// Cores.
     Reductions,
     /// Patterns of cores, and their trials.
     Patterns,
-    /// Which instances a pattern explains.
+    /// Which scripts a pattern explains.
     Attribution,
     /// Beginnings of traces, which hint at what is the same.
     Traces,

@@ -17,7 +17,7 @@ use crate::defects::oracle::verification::Verification;
 use msf_support::markdown::{code, fenced, plain};
 pub(crate) use regression::Basis;
 
-/// Instances of more bytes than this are to be attached.
+/// Scripts of more bytes than this are to be attached.
 const MOST_INLINE: usize = 8 << 10;
 
 /// What an issue is made of.
@@ -25,7 +25,7 @@ const MOST_INLINE: usize = 8 << 10;
 pub(crate) struct Issue<'a> {
     pub(crate) title: &'a str,
     /// The reduced script, and its bytes before the reduction.
-    pub(crate) instance: &'a str,
+    pub(crate) script: &'a str,
     pub(crate) found_bytes: Option<usize>,
     /// Whether the reduction came to its end.
     pub(crate) is_reduced: bool,
@@ -43,7 +43,7 @@ pub(crate) struct Issue<'a> {
 impl Issue<'_> {
     fn title(&self) -> String {
         let logic = self.logic.map(|logic| format!("{logic} ")).unwrap_or_default();
-        plain(&format!("{}; a {logic}script of {} bytes", self.title, self.instance.len()))
+        plain(&format!("{}; a {logic}script of {} bytes", self.title, self.script.len()))
     }
 
     /// What happens, and how sure it is.
@@ -51,7 +51,7 @@ impl Issue<'_> {
         let Confirmed { target, reference, answer, profile, settings, .. } = self.confirmed;
         let all = profile.seeds;
         let limit = (1e3 * self.confirmed.seed_limit_seconds()).round() / 1e3;
-        let [gives, give] = if stuck_command(self.confirmed, self.instance).is_some() {
+        let [gives, give] = if stuck_command(self.confirmed, self.script).is_some() {
             ["does not finish", "do not finish"]
         } else {
             ["gives no answer", "give no answer"]
@@ -67,7 +67,7 @@ impl Issue<'_> {
         };
         let mut text = format!(
             "{target} {} in {} of {} runs{seeds}.",
-            Words::of(self.confirmed, self.instance).in_issue,
+            Words::of(self.confirmed, self.script).in_issue,
             settings.runs,
             settings.runs,
         );
@@ -89,11 +89,11 @@ impl Issue<'_> {
     }
 
     fn input(&self) -> String {
-        let instance = self.instance.trim_end();
-        if instance.len() > MOST_INLINE {
-            return format!("Attached: `reduced.smt2` ({} bytes).", self.instance.len());
+        let script = self.script.trim_end();
+        if script.len() > MOST_INLINE {
+            return format!("Attached: `reduced.smt2` ({} bytes).", self.script.len());
         }
-        fenced("smt2", instance).trim_end().to_owned()
+        fenced("smt2", script).trim_end().to_owned()
     }
 
     fn measurements(&self) -> String {
@@ -118,7 +118,7 @@ impl Issue<'_> {
         let answer = &self.confirmed.answer;
         let reference = plain(&self.confirmed.reference);
         let seconds = self.confirmed.reference_seconds();
-        let memory = Words::of(self.confirmed, self.instance).of_reference;
+        let memory = Words::of(self.confirmed, self.script).of_reference;
 
         let is_verified = self.confirmed.verification.is_verified();
         let label = if is_verified { "Expected" } else { "Unverified answer" };
@@ -128,8 +128,8 @@ impl Issue<'_> {
     /// What it was reduced from, and what other versions make of it.
     fn context(&self) -> String {
         let mut text = match self.found_bytes {
-            Some(bytes) if bytes > self.instance.len() => format!("Reduced from {bytes} bytes."),
-            Some(bytes) if bytes < self.instance.len() => {
+            Some(bytes) if bytes > self.script.len() => format!("Reduced from {bytes} bytes."),
+            Some(bytes) if bytes < self.script.len() => {
                 format!("It was rewritten from a script of {bytes} bytes.")
             }
             _ if !self.is_reduced => {
@@ -245,7 +245,7 @@ pub(crate) mod tests {
         let confirmed = confirmed(target);
         let issue = Issue {
             title: &title,
-            instance: "(assert true)\n",
+            script: "(assert true)\n",
             found_bytes: Some(443),
             is_reduced: true,
             is_fuzzed: true,
@@ -273,7 +273,7 @@ pub(crate) mod tests {
             verdict: if seconds.is_some() { Verdict::Answers } else { Verdict::Slow },
         };
         let row = Row {
-            instance: "reduced".to_owned(),
+            name: "reduced".to_owned(),
             cells: versions.iter().map(|(_, seconds)| cell(*seconds)).collect(),
             first_bad: None,
             first_good: None,
@@ -295,7 +295,7 @@ pub(crate) mod tests {
     #[test]
     fn a_target_that_is_stuck_after_its_query_is_not_said_to_give_no_answer() {
         let title =
-            |instance| crate::defects::reports::evidence::title(&confirmed("z3@5.4.1"), instance);
+            |script| crate::defects::reports::evidence::title(&confirmed("z3@5.4.1"), script);
         assert!(
             title("(check-sat)\n(apply\n smt)\n")
                 .starts_with("z3@5.4.1 does not finish the `apply` after its answer in 5 s")

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::DefectReport;
 use super::dropped::{Dropped, write_dropped};
 use super::expenses::{Expense, told};
-use super::rank::{count_folded, split_folded};
+use super::rank::{count_ranked_last, split_ranked_last};
 use super::severity::{Class, Severity};
 use super::unreduced::{UnreducedCause, describe_unreduced};
 use crate::defects::oracle::machine::Machine;
@@ -21,12 +21,13 @@ use msf_support::number::counted;
 pub(crate) struct List {
     /// The version of this program.
     pub(crate) program: &'static str,
-    pub(crate) instances: usize,
+    #[serde(rename = "instances")]
+    pub(crate) scripts: usize,
     /// The worst first.
     pub(crate) defects: Vec<DefectReport>,
-    /// The instances that are in none of them.
+    /// The scripts that are in none of them.
     pub(crate) dropped: Vec<Dropped>,
-    /// The causes of some of those. The folded ones come last, and the larger ones first.
+    /// The causes of some of those. Those with a doubt come last, and the larger ones first.
     pub(crate) unreduced: Vec<UnreducedCause>,
     /// Why each defect that had a number is no longer listed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
@@ -134,11 +135,11 @@ impl List {
 
     /// The text of `triage.md`.
     pub(crate) fn markdown(&self) -> String {
-        let (_, folded) = split_folded(&self.defects, |it| it.cause.folded);
+        let (_, ranked_last) = split_ranked_last(&self.defects, |it| it.cause.doubt);
         let mut out = self.brief();
-        if !folded.is_empty() {
-            let count = counted(folded.len(), "defect");
-            let table = table(&folded);
+        if !ranked_last.is_empty() {
+            let count = counted(ranked_last.len(), "defect");
+            let table = table(&ranked_last);
             let _ = write!(
                 out,
                 "\n<details><summary>{count} ranked last</summary>\n\n{table}\n</details>\n"
@@ -147,22 +148,22 @@ impl List {
         out + &describe_unreduced(&self.unreduced)
     }
 
-    /// One item of Markdown for each reason for which defects are folded away.
-    pub(super) fn folded_items(&self) -> String {
-        let lines = count_folded(self.defects.iter().map(|it| (it.number, it.cause.folded)));
+    /// One item of Markdown for each reason for which defects are ranked last.
+    pub(super) fn ranked_last_items(&self) -> String {
+        let lines = count_ranked_last(self.defects.iter().map(|it| (it.number, it.cause.doubt)));
         if lines.is_empty() { String::new() } else { format!("\n- {}\n", lines.join("\n- ")) }
     }
 
-    /// The list for a terminal, which only counts the folded defects.
+    /// The list for a terminal, which only counts the defects that are ranked last.
     pub(crate) fn brief(&self) -> String {
         let unfinished = if self.stopped.is_some() { " (not finished)" } else { "" };
         let mut out = format!("# {}{unfinished}\n\n", self.heading());
 
-        let (shown, _) = split_folded(&self.defects, |it| it.cause.folded);
+        let (shown, _) = split_ranked_last(&self.defects, |it| it.cause.doubt);
         if !shown.is_empty() {
             out += &table(&shown);
         }
-        out += &self.folded_items();
+        out += &self.ranked_last_items();
         out += &self.findings_table();
         if self.unchecked_suspects > 0 {
             let _ = writeln!(
@@ -198,23 +199,23 @@ impl List {
 
     /// Only a confirmed cause counts as a defect.
     fn heading(&self) -> String {
-        let (confirmed, all, instances) =
-            (self.confirmed(), self.defects.len(), counted(self.instances, "script"));
+        let (confirmed, all, scripts) =
+            (self.confirmed(), self.defects.len(), counted(self.scripts, "script"));
         if all == 0 {
-            return format!("No distinct defect in {instances}");
+            return format!("No distinct defect in {scripts}");
         }
         if !self.conditions.has_reference() {
             let causes = counted(all, "cause");
-            return format!("No defect without a quick reference, but {causes} in {instances}");
+            return format!("No defect without a quick reference, but {causes} in {scripts}");
         }
 
-        let (_, folded) = split_folded(&self.defects, |it| it.cause.folded);
-        let folded = folded.iter().filter(|it| it.is_confirmed()).count();
-        let last = (folded > 0).then(|| format!(", {folded} of them ranked last"));
+        let (_, ranked_last) = split_ranked_last(&self.defects, |it| it.cause.doubt);
+        let ranked_last = ranked_last.iter().filter(|it| it.is_confirmed()).count();
+        let last = (ranked_last > 0).then(|| format!(", {ranked_last} of them ranked last"));
         let others = (all > confirmed)
             .then(|| format!(", {} not confirmed", counted(all - confirmed, "possible cause")));
         format!(
-            "{} in {instances}: {confirmed} confirmed{}{}",
+            "{} in {scripts}: {confirmed} confirmed{}{}",
             counted(confirmed, "distinct defect"),
             last.unwrap_or_default(),
             others.unwrap_or_default()
@@ -236,7 +237,7 @@ fn table(defects: &[&DefectReport]) -> String {
     table
         .left("cause", |it| it.cause.headline_cell())
         .left("stuck in", |it| it.cause.function_cell())
-        .left("assertions", |it| code(&cell(&assertions_in_brief(&it.instance))))
+        .left("assertions", |it| code(&cell(&assertions_in_brief(&it.script))))
         .to_string()
 }
 

@@ -40,7 +40,7 @@ impl DefectReport {
             }
             (Some(Evidence::Markdown(text)), _) => format!("{}\n\n{cause}", text.trim_end()),
             _ if !self.has_reference => {
-                let script = fenced("smt2", self.instance.trim_end());
+                let script = fenced("smt2", self.script.trim_end());
                 format!("# {}\n\n{NO_REFERENCE}\n\n{script}\n{cause}", plain(&self.title))
             }
             _ => {
@@ -48,7 +48,7 @@ impl DefectReport {
                     &self.title,
                     self.confirmed_by_run,
                     self.not_confirmed.as_ref(),
-                    &self.instance,
+                    &self.script,
                 );
                 format!("{head}\n{cause}")
             }
@@ -66,7 +66,7 @@ impl DefectReport {
         );
         // A string cannot fail to be written to.
         let _ = self.write_members(&mut out);
-        if self.as_found.text != self.instance && self.as_found.text.len() <= MOST_SHOWN {
+        if self.as_found.text != self.script && self.as_found.text.len() <= MOST_SHOWN {
             out += &evidence::as_found(&self.as_found);
         }
         out

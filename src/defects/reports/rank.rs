@@ -1,4 +1,13 @@
 //! The order of defects: first what a maintainer will fix. Every list uses this order.
+//!
+//! For example, four defects are listed in this order, whatever their numbers:
+//!
+//! ```text
+//! 003  no answer       confirmed, and of the highest class
+//! 001  seed-sensitive  confirmed, but the target answers on some random seeds
+//! 002  no answer       ranked last, for a doubt: the reference's answer is unverified
+//! 004  not confirmed   below all confirmed ones
+//! ```
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -16,7 +25,7 @@ use msf_support::number::counted;
 /// Why a confirmed defect is only counted in a list. The least doubtful reason comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Fold {
+pub(crate) enum Doubt {
     /// A rewrite is lost, but only our own costly context makes that slow.
     Probe,
     /// The time grows in the SAT search.
@@ -26,13 +35,13 @@ pub(crate) enum Fold {
     Experimental,
 }
 
-impl Fold {
-    pub(crate) fn of(support: Support, robustness: Robustness, answer: Trust) -> Option<Fold> {
+impl Doubt {
+    pub(crate) fn of(support: Support, robustness: Robustness, answer: Trust) -> Option<Doubt> {
         match (support, robustness, answer) {
-            (Support::Experimental, ..) => Some(Fold::Experimental),
-            (_, Robustness::Luck, _) => Some(Fold::Luck),
+            (Support::Experimental, ..) => Some(Doubt::Experimental),
+            (_, Robustness::Luck, _) => Some(Doubt::Luck),
             (.., Trust::Verified) => None,
-            _ => Some(Fold::Unverified),
+            _ => Some(Doubt::Unverified),
         }
     }
 
@@ -40,50 +49,52 @@ impl Fold {
         confirmed: &Confirmed,
         comparison: Option<&Comparison>,
         support: Support,
-    ) -> Option<Fold> {
+    ) -> Option<Doubt> {
         let is_luck = comparison.is_some_and(Comparison::may_be_luck);
         let robustness = if is_luck { Robustness::Luck } else { Robustness::Stable };
-        Fold::of(support, robustness, confirmed.verification.trust())
+        Doubt::of(support, robustness, confirmed.verification.trust())
     }
 
     /// A clause that can follow "because".
     pub(crate) fn reason(self) -> &'static str {
         match self {
-            Fold::Probe => {
+            Doubt::Probe => {
                 "the lost rewrite is slow only in a costly context that the fuzzer built"
             }
-            Fold::Search => "the time grows in the SAT search, as it does on any hard problem",
-            Fold::Unverified => "nobody has verified the reference's answer",
-            Fold::Luck => "the difference may be luck",
-            Fold::Experimental => "the script uses an experimental or unsupported feature",
+            Doubt::Search => "the time grows in the SAT search, as it does on any hard problem",
+            Doubt::Unverified => "nobody has verified the reference's answer",
+            Doubt::Luck => "the difference may be luck",
+            Doubt::Experimental => "the script uses an experimental or unsupported feature",
         }
     }
 }
 
 /// One line for each reason among these defects, with their count and numbers.
-pub(crate) fn count_folded(defects: impl Iterator<Item = (usize, Option<Fold>)>) -> Vec<String> {
-    let mut numbers = BTreeMap::<Fold, Vec<String>>::new();
-    for (number, fold) in defects {
-        if let Some(fold) = fold {
-            numbers.entry(fold).or_default().push(format!("{number:03}"));
+pub(crate) fn count_ranked_last(
+    defects: impl Iterator<Item = (usize, Option<Doubt>)>,
+) -> Vec<String> {
+    let mut numbers = BTreeMap::<Doubt, Vec<String>>::new();
+    for (number, doubt) in defects {
+        if let Some(doubt) = doubt {
+            numbers.entry(doubt).or_default().push(format!("{number:03}"));
         }
     }
 
-    let line = |(fold, numbers): (Fold, Vec<String>)| {
+    let line = |(doubt, numbers): (Doubt, Vec<String>)| {
         let count = counted(numbers.len(), "defect");
-        format!("{count} ranked last, because {}: {}", fold.reason(), numbers.join(", "))
+        format!("{count} ranked last, because {}: {}", doubt.reason(), numbers.join(", "))
     };
     numbers.into_iter().map(line).collect()
 }
 
-/// Splits a ranked list into the defects that are shown and those that are folded away. If all
-/// would be folded, all are shown.
-pub(crate) fn split_folded<T>(
+/// Splits a ranked list into the defects that are shown and those that are ranked last. If all
+/// would be ranked last, all are shown.
+pub(crate) fn split_ranked_last<T>(
     defects: &[T],
-    fold: impl Fn(&T) -> Option<Fold>,
+    doubt: impl Fn(&T) -> Option<Doubt>,
 ) -> (Vec<&T>, Vec<&T>) {
-    let is_best_folded = defects.first().is_some_and(|it| fold(it).is_some());
-    defects.iter().partition(|it| is_best_folded || fold(it).is_none())
+    let is_best_ranked_last = defects.first().is_some_and(|it| doubt(it).is_some());
+    defects.iter().partition(|it| is_best_ranked_last || doubt(it).is_none())
 }
 
 /// Sorts defects, and notes each one's place.
@@ -102,7 +113,7 @@ fn sort(defects: &mut [DefectReport]) {
     defects.sort_by_key(|it| {
         (
             !it.is_confirmed(),
-            it.cause.folded,
+            it.cause.doubt,
             it.cause.known_limit,
             Reverse(it.severity.class),
             it.cause.is_growth_doubtful(),

@@ -47,7 +47,7 @@ pub struct Severity {
     pub ratio: f64,
     /// The complexity of the reduced form: a small one is worth more.
     pub complexity: u64,
-    /// Instances that are this defect.
+    /// Scripts that are this defect.
     pub members: usize,
 }
 

@@ -11,10 +11,10 @@ use msf_support::markdown::code;
 
 const QUERY: &str = "(check-sat";
 
-/// The name of the last command of `instance`, if that is no query and the target is stuck. Such a
+/// The name of the last command of `script`, if that is no query and the target is stuck. Such a
 /// command is only kept if it is the slow one.
-pub(super) fn stuck_command<'a>(confirmed: &Confirmed, instance: &'a str) -> Option<&'a str> {
-    let mut last = instance.trim();
+pub(super) fn stuck_command<'a>(confirmed: &Confirmed, script: &'a str) -> Option<&'a str> {
+    let mut last = script.trim();
     while let Some(length) = expression_length(last).filter(|&it| 0 < it && it < last.len()) {
         last = last[length..].trim_start();
     }
@@ -23,14 +23,14 @@ pub(super) fn stuck_command<'a>(confirmed: &Confirmed, instance: &'a str) -> Opt
     let has_term =
         ["assert", "define-", "minimize", "maximize"].iter().any(|it| name.starts_with(it));
     let is_further =
-        computes(&Command::Other(Symbol::new(last))) || (has_term && instance.contains(QUERY));
+        computes(&Command::Other(Symbol::new(last))) || (has_term && script.contains(QUERY));
     (confirmed.symptom() == Symptom::NoAnswer && is_further).then_some(name)
 }
 
-/// What a target does that uses up its time on `instance`.
-fn words_for_stuck(confirmed: &Confirmed, instance: &str) -> String {
-    match stuck_command(confirmed, instance).map(code) {
-        Some(name) if instance.contains(QUERY) => {
+/// What a target does that uses up its time on `script`.
+fn words_for_stuck(confirmed: &Confirmed, script: &str) -> String {
+    match stuck_command(confirmed, script).map(code) {
+        Some(name) if script.contains(QUERY) => {
             format!("does not finish the {name} after its answer")
         }
         Some(name) => format!("does not finish the {name}"),
@@ -83,11 +83,11 @@ impl Words {
         Words { in_title, in_issue, of_reference: String::new() }
     }
 
-    pub(super) fn of(confirmed: &Confirmed, instance: &str) -> Self {
+    pub(super) fn of(confirmed: &Confirmed, script: &str) -> Self {
         let runs = confirmed.target_runs();
         match confirmed.symptom() {
             Symptom::NoAnswer | Symptom::Growth => {
-                let fails = words_for_stuck(confirmed, instance);
+                let fails = words_for_stuck(confirmed, script);
                 let time =
                     format!("{} s of CPU time", confirmed.settings.confirm_limit.as_secs_f64());
                 Words::new(format!("{fails} in {time}"), format!("{fails} within {time}"))

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::Fold;
+use super::Doubt;
 use msf_support::markdown::{Table, cell, plain_cell};
 use msf_support::number::counted;
 
@@ -11,8 +11,9 @@ use msf_support::number::counted;
 pub(crate) struct UnreducedCause {
     /// A line of Markdown.
     pub(crate) summary: String,
-    /// Why its defect will likely be folded.
-    pub(crate) folded: Option<Fold>,
+    /// Why its defect will likely be ranked last.
+    #[serde(rename = "folded")]
+    pub(crate) doubt: Option<Doubt>,
     /// The names of its examined scripts.
     pub(crate) members: Vec<String>,
     pub(crate) probable: usize,
@@ -28,7 +29,7 @@ pub(super) fn describe_unreduced(causes: &[UnreducedCause]) -> String {
 
     let table = Table::of(causes)
         .left("possible cause", |it| cell(&it.summary))
-        .left("likely ranked last, because", |it| it.folded.map_or("-", Fold::reason))
+        .left("likely ranked last, because", |it| it.doubt.map_or("-", Doubt::reason))
         .right("scripts", |it| it.members.len())
         .right("probable", |it| it.probable)
         .left("example", |it| plain_cell(&it.example));

@@ -20,8 +20,8 @@ fn shown(parts: anyhow::Result<Vec<Part>>, root: &Path) -> Vec<String> {
     parts.expect("readable").into_iter().map(show).collect()
 }
 
-fn names_of(instances: anyhow::Result<Vec<Instance>>) -> Vec<String> {
-    instances.expect("readable").into_iter().map(|instance| instance.name).collect()
+fn names_of(script_files: anyhow::Result<Vec<ScriptFile>>) -> Vec<String> {
+    script_files.expect("readable").into_iter().map(|script_file| script_file.name).collect()
 }
 
 #[test]
@@ -92,14 +92,14 @@ fn a_run_has_defects_and_candidates_and_a_folder_has_scripts() {
         "run/defects/001/reduced.smt2",
     ]);
     let at = |name: &str| [folder.path().join(name)];
-    assert_eq!(names_of(instances_of(&at("seeds"))), ["a", "b", "c"]);
-    assert_eq!(names_of(instances_of(&at("reduced"))), ["f01.unfinished", "f00"]);
-    assert_eq!(names_of(instances_of(&at("seeds/a.smt2"))), ["a"]);
-    assert!(instances_of(&at("nothing")).is_err());
+    assert_eq!(names_of(script_files_of(&at("seeds"))), ["a", "b", "c"]);
+    assert_eq!(names_of(script_files_of(&at("reduced"))), ["f01.unfinished", "f00"]);
+    assert_eq!(names_of(script_files_of(&at("seeds/a.smt2"))), ["a"]);
+    assert!(script_files_of(&at("nothing")).is_err());
 
-    assert_eq!(names_of(instances_of(&at("run"))), ["001"]);
-    assert_eq!(names_of(instances_with_candidates(&at("run"))), ["001", "002"]);
-    let defects = instances_of(&at("run")).expect("a run");
+    assert_eq!(names_of(script_files_of(&at("run"))), ["001"]);
+    assert_eq!(names_of(script_files_with_candidates(&at("run"))), ["001", "002"]);
+    let defects = script_files_of(&at("run")).expect("a run");
     assert!(defects[0].best().ends_with("defects/001/reduced.smt2"));
     assert!(holds_defects(&at("run")[0]) && !holds_defects(&at("seeds")[0]));
 }
@@ -113,14 +113,14 @@ fn a_finding_comes_with_its_assignment() {
         "hunt/internal-errors/001.smt2",
     ]);
     for hunt in ["hunt", "hunt/findings"] {
-        let found = instances_of(&[folder.path().join(hunt)]).expect("a hunt");
+        let found = script_files_of(&[folder.path().join(hunt)]).expect("a hunt");
         assert_eq!(found.len(), 1, "{found:?}");
         assert!(found[0].best().ends_with("003/reduced.smt2") && found[0].assignment.is_some());
     }
 
     for (name, has_assignment) in [("reduced.smt2", true), ("assignment.smt2", false)] {
         let path = folder.path().join("hunt/findings/003").join(name);
-        let found = instances_of(&[path]).expect("a file");
+        let found = script_files_of(&[path]).expect("a file");
         assert_eq!(found[0].assignment.is_some(), has_assignment, "{found:?}");
     }
 }
@@ -128,7 +128,7 @@ fn a_finding_comes_with_its_assignment() {
 #[test]
 fn two_of_one_name_are_called_by_their_paths() {
     let folder = folder_with(&["one/a.smt2", "two/a.smt2", "two/b.smt2"]);
-    let names = names_of(instances_of(&["one", "two"].map(|name| folder.path().join(name))));
+    let names = names_of(script_files_of(&["one", "two"].map(|name| folder.path().join(name))));
     assert!(names[0].ends_with("one/a.smt2") && names[1].ends_with("two/a.smt2"), "{names:?}");
     assert_eq!(names[2], "b");
 }

@@ -18,7 +18,7 @@ impl Stabilities {
 
     fn write(&self, out: &mut String) -> fmt::Result {
         let mut table = Table::of(&self.rows)
-            .left("script", |row| plain_cell(&row.instance))
+            .left("script", |row| plain_cell(&row.name))
             .left("solver", |row| plain_cell(&row.solver))
             .right("as it is", |row| row.runs[0].cell());
         for (heading, change) in ["seeds", "renamings", "orders"].into_iter().zip(Change::ALL) {
@@ -41,12 +41,12 @@ impl Stabilities {
         let remarks = self.rows.iter().flat_map(|row| {
             row.remarks()
                 .into_iter()
-                .map(|remark| format!("{}, {}: {remark}", row.instance, row.solver))
+                .map(|remark| format!("{}, {}: {remark}", row.name, row.solver))
         });
         let left_out = self
             .left_out
             .iter()
-            .map(|LeftOut { instance, reason }| format!("{instance} is left out: {reason}"));
+            .map(|LeftOut { name, reason }| format!("{name} is left out: {reason}"));
         for (number, line) in remarks.chain(left_out).enumerate() {
             writeln!(out, "{}- {}", if number == 0 { "\n" } else { "" }, plain(&line))?;
         }

@@ -32,12 +32,12 @@ use cores::Cores;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::TermId;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::settings::OptionChange;
 
-/// CPU time for which a witness is sampled. It does not depend on the limit, so that stacks of
-/// different runs compare.
+/// CPU time for which a reduced script is sampled. It does not depend on the limit, so that stacks
+/// of different runs compare.
 pub(super) const SAMPLED: Duration = Duration::from_millis(250);
 /// Against another version, a pattern or the reduction of a small script may take so many limits.
 const ENOUGH_LIMITS: f64 = 4.0;

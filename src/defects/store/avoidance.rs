@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use super::clues::{Feature, Outline};
 use super::entry::Entry;
 use super::masking::without_cause;
-use super::place::{Feature, Outline};
 use super::signature::Signature;
 use super::state::Store;
 use crate::defects::known::{Numbers, Pattern, neutralised};
@@ -44,7 +44,7 @@ impl Avoided {
             scripts.retain(|it| cause.key.iter().all(|key| it.outline.is_explained_by(key)));
             if scripts.iter().map(|it| cost(it)).sum::<f64>() > allowed {
                 let learned =
-                    cause.witness_ids().filter_map(|id| store.entries[id].pattern.as_ref());
+                    cause.reduced_ids().filter_map(|id| store.entries[id].pattern.as_ref());
                 self.patterns.extend(learned.map(|(_, pattern)| pattern.clone()));
                 self.keys.extend(cause.key.clone());
             }

@@ -6,28 +6,29 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
+use super::clues::Clues;
 use super::entry::Entry;
 use super::event::{Event, Fact, Found, Origin, Stored};
-use super::place::Place;
 use super::state::Store;
-use super::views::INSTANCE;
+use super::views::SCRIPT;
 use crate::defects::reports::candidate::SearchResult;
 use msf_support::storage::names;
 
 /// A slow script, as the search hands it over.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Candidate {
-    /// The individual and its structural class. After damage to a run's log, the number alone may
-    /// be another script's.
-    pub(crate) individual: (u32, String),
+    /// The script's number and its structural class. After damage to a run's log, the number alone
+    /// may be another script's.
+    #[serde(rename = "individual")]
+    pub(crate) bred_as: (u32, String),
     pub(crate) script: Stored,
     /// The script as the target reads it.
     pub(crate) text: String,
     pub(crate) search: SearchResult,
     #[serde(default)]
     pub(crate) origin: Origin,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) place: Option<Place>,
+    #[serde(rename = "place", default, skip_serializing_if = "Option::is_none")]
+    pub(crate) clues: Option<Clues>,
 }
 
 /// A numbered folder of a run.
@@ -59,14 +60,14 @@ impl Folder {
 
     fn give_name(self, found: &mut Found, root: &Path) {
         found.name = self.name();
-        found.path = self.path(root).join(INSTANCE).display().to_string();
+        found.path = self.path(root).join(SCRIPT).display().to_string();
     }
 }
 
 impl Store {
     /// Adds a candidate of the search and returns its entry; `None` if the store has it already.
     pub(crate) fn add_candidate(&mut self, candidate: Candidate) -> Option<usize> {
-        if self.individuals.contains(&candidate.individual) {
+        if self.bred.contains(&candidate.bred_as) {
             return None;
         }
         let folder = Folder::Candidate(self.last_folder + 1);
@@ -78,24 +79,24 @@ impl Store {
     }
 
     /// Evaluations end in any order, so the candidates that arrive between two steps are sorted by
-    /// individual. The order of the entries breaks ties, and must not depend on the number of jobs.
+    /// script. The order of the entries breaks ties, and must not depend on the number of jobs.
     pub(super) fn insert_candidate(&mut self, number: u32, candidate: Candidate) {
-        let Candidate { individual, script, text, search, origin, place } = candidate;
-        self.individuals.insert(individual.clone());
+        let Candidate { bred_as, script, text, search, origin, clues } = candidate;
+        self.bred.insert(bred_as.clone());
         let mut found =
-            Found { text, script, origin, place, individual: Some(individual), ..Found::default() };
+            Found { text, script, origin, clues, bred_as: Some(bred_as), ..Found::default() };
         let folder = Folder::Candidate(number);
         folder.give_name(&mut found, &self.root);
         self.last_folder = self.last_folder.max(number);
 
         let arrived = &self.entries[self.fixed_entries..];
-        let id = self.fixed_entries
-            + arrived.partition_point(|it| it.found.individual < found.individual);
+        let id =
+            self.fixed_entries + arrived.partition_point(|it| it.found.bred_as < found.bred_as);
         self.entries.insert(
             id,
             Entry { search: Some(Box::new(search)), folder: Some(folder), ..Entry::of(found) },
         );
-        self.placing.note_insertion(id);
+        self.probable_causes.note_insertion(id);
     }
 
     /// Whether it has a candidate of a search.
@@ -117,7 +118,7 @@ impl Store {
             .collect()
     }
 
-    /// Gives the best witness of each defect the folder with the defect's number. A candidate that
+    /// Gives the best script of each defect the folder with the defect's number. A candidate that
     /// had this number gets a new one.
     pub(super) fn assign_defect_folders(&mut self) {
         self.group();

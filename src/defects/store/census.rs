@@ -17,13 +17,15 @@ use crate::defects::oracle::OracleError;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
 
-/// A confirmed cause, and the individuals that have it. An individual can have several.
+/// A confirmed cause, and the numbers of the scripts that have it. A script can have several.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct CountedCause {
     pub(crate) name: String,
     /// Its reduced script, as the target reads it.
-    pub(crate) witness: String,
-    pub(crate) individuals: BTreeSet<u32>,
+    #[serde(rename = "witness")]
+    pub(crate) reduced: String,
+    #[serde(rename = "individuals")]
+    pub(crate) script_ids: BTreeSet<u32>,
 }
 
 /// The causes of the candidates in `run`. `store` keeps what is found out, so a census that was
@@ -39,8 +41,7 @@ pub(crate) fn census(
     let is_slow = |script: &Script| Ok(!examiner.answers_soon(script, &work)?);
     let mut candidates: Vec<&Found> =
         run.entries.iter().filter(|it| it.search.is_some()).map(|it| &it.found).collect();
-    candidates
-        .retain(|it| it.individual.as_ref().is_some_and(|it| !store.individuals.contains(it)));
+    candidates.retain(|it| it.bred_as.as_ref().is_some_and(|it| !store.bred.contains(it)));
     candidates.sort_by_cached_key(|it| it.script.0.tokens());
 
     settle(store, examiner, interrupt)?;
@@ -58,10 +59,9 @@ pub(crate) fn census(
     loop {
         let causes = count_causes(store, &copies, &is_slow)?;
         // Masking also removes an operator's arguments, so it cannot tell the cause of every copy.
-        let has_cause = |id: &u32| causes.iter().any(|cause| cause.individuals.contains(id));
-        let unclear: Vec<_> = copies
-            .extract_if(.., |it| !it.individual.iter().any(|(id, _)| has_cause(id)))
-            .collect();
+        let has_cause = |id: &u32| causes.iter().any(|cause| cause.script_ids.contains(id));
+        let unclear: Vec<_> =
+            copies.extract_if(.., |it| !it.bred_as.iter().any(|(id, _)| has_cause(id))).collect();
         if unclear.is_empty() {
             return Ok(causes);
         }
@@ -99,8 +99,8 @@ fn count_causes(
         }
         Ok(CountedCause {
             name: cause.key.clone().unwrap_or_default().to_string().replace('`', ""),
-            witness: store.setting().text(&store.entries[cause.best].failing()),
-            individuals: scripts.iter().flat_map(|it| &it.individual).map(|(id, _)| *id).collect(),
+            reduced: store.setting().text(&store.entries[cause.best].failing()),
+            script_ids: scripts.iter().flat_map(|it| &it.bred_as).map(|(id, _)| *id).collect(),
         })
     };
     store.defects().map(count).collect()

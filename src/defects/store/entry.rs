@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 
 use super::candidates::Folder;
+use super::clues::Outline;
 use super::event::{
     Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Stored,
 };
-use super::place::Outline;
-use super::placing::Placement;
+use super::probable_causes::Ballot;
 use super::signature::Signature;
 use crate::defects::explain::Location;
 use crate::defects::growth::Growing;
@@ -17,7 +17,7 @@ use crate::defects::oracle::performance::{Confirmed, RunRow};
 use crate::defects::oracle::support::Support;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::candidate::SearchResult;
-use crate::defects::reports::{Culprit, Diagnosis, Fold, Robustness};
+use crate::defects::reports::{Culprit, Diagnosis, Doubt, Robustness};
 use crate::defects::shape::shape;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
@@ -47,7 +47,7 @@ pub(crate) struct Entry {
     pub(crate) culprit: Option<Culprit>,
     /// Of the script as it was found.
     pub(super) outline: Outline,
-    pub(super) placement: Placement,
+    pub(super) ballot: Ballot,
     /// The size of its smallest form.
     pub(super) tokens: u64,
     /// A hash of its smallest form that ignores names and literals.
@@ -64,7 +64,7 @@ pub(super) struct Merit {
 /// How a diagnosed script would rank its defect. The highest is the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Rank {
-    fold: Option<Fold>,
+    doubt: Option<Doubt>,
     support: Support,
     robustness: Robustness,
     symptom: Symptom,
@@ -72,8 +72,8 @@ pub(super) struct Rank {
 
 impl Rank {
     pub(super) fn of(signature: &Signature) -> Option<Self> {
-        let Signature { fold, support, symptom, .. } = *signature;
-        Some(Rank { fold, support, robustness: signature.diagnosis.as_ref()?.robustness, symptom })
+        let Signature { doubt, support, symptom, .. } = *signature;
+        Some(Rank { doubt, support, robustness: signature.diagnosis.as_ref()?.robustness, symptom })
     }
 }
 
@@ -108,7 +108,7 @@ impl Entry {
     }
 
     /// The text of its file in the folder of a defect.
-    pub(crate) fn witness_text(&self, setting: &Setting) -> String {
+    pub(crate) fn example_text(&self, setting: &Setting) -> String {
         match self.growing() {
             _ if self.reduced.is_none() => setting.text(&self.found.script.0),
             Some(growing) => growing.text(setting.dialect),
@@ -116,10 +116,10 @@ impl Entry {
         }
     }
 
-    /// Why its defect is folded, by its confirmation.
-    pub(super) fn confirmed_fold(&self, support: Support) -> Option<Fold> {
+    /// Why its defect is ranked last, by its confirmation.
+    pub(super) fn confirmed_doubt(&self, support: Support) -> Option<Doubt> {
         let is_hard = self.growing().is_some_and(|it| it.function.is_sat_search());
-        self.judged.as_ref()?.fold(support).or(is_hard.then_some(Fold::Search))
+        self.judged.as_ref()?.doubt(support).or(is_hard.then_some(Doubt::Search))
     }
 
     /// Whether its report shows its smallest form, which its signature describes.
@@ -135,8 +135,8 @@ impl Entry {
         self.signature()?.diagnosis.as_ref()
     }
 
-    pub(crate) fn fold(&self) -> Option<Fold> {
-        self.signature()?.fold
+    pub(crate) fn doubt(&self) -> Option<Doubt> {
+        self.signature()?.doubt
     }
 
     /// How well solvers support the script that its report shows.
@@ -147,7 +147,7 @@ impl Entry {
 
     /// Whether its diagnosis shows nothing that would keep it from failing a night.
     pub(super) fn promises_regression(&self) -> bool {
-        self.diagnosis().is_some() && self.fold().is_none()
+        self.diagnosis().is_some() && self.doubt().is_none()
     }
 
     pub(super) fn merit(&self) -> Option<Merit> {
@@ -156,7 +156,7 @@ impl Entry {
 
     /// Whether it can start a cause. A script from `--known` needs no reduction for that, but once
     /// it is fixed it must hide no script that is still slow.
-    pub(super) fn is_witness(&self) -> bool {
+    pub(super) fn counts_as_reduced(&self) -> bool {
         if self.found.is_known() {
             self.is_narrowed() && self.dismissed.is_none()
         } else {
@@ -214,7 +214,8 @@ impl Entry {
         self.dismissed.is_some() || self.judged.as_ref().is_some_and(|judged| judged.refutes())
     }
 
-    /// The fact that makes it a witness as it is, so that it is confirmed before its reduction.
+    /// The fact that lets it count as reduced as it is, so that it is confirmed before its
+    /// reduction.
     pub(super) fn postpone_reduction(&self) -> Fact {
         let form =
             Form { script: Stored(self.script().clone()), signature: self.signature().cloned() };
@@ -265,9 +266,10 @@ impl Entry {
         }
     }
 
-    /// A pattern and a confirmation know better than the short runs behind a witness's signature.
+    /// A pattern and a confirmation know better than the short runs behind a reduced script's
+    /// signature.
     fn refine_signature(&mut self) {
-        let fold = self.signature().and_then(|it| self.confirmed_fold(it.support));
+        let doubt = self.signature().and_then(|it| self.confirmed_doubt(it.support));
         let Some(signature) = self.reduced.as_mut().and_then(|it| it.form.signature.as_mut())
         else {
             return;
@@ -279,7 +281,7 @@ impl Entry {
         let Some(judged) = &self.judged else { return };
         signature.is_luck = judged.is_luck() && !signature.changes.is_empty();
         if judged.evidence().is_some() {
-            signature.fold = fold;
+            signature.doubt = doubt;
         }
     }
 }

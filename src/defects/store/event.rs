@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::candidates::{Candidate, Folder};
-use super::place::Place;
+use super::clues::Clues;
 use super::signature::Signature;
 use crate::defects::explain::stacks::Shares;
 use crate::defects::explain::variants::Variant;
@@ -21,7 +21,7 @@ use crate::defects::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRo
 use crate::defects::oracle::support::Support;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
-use crate::defects::reports::{Conditions, Culprit, Diagnosis, Evidence, Fold, Onset};
+use crate::defects::reports::{Conditions, Culprit, Diagnosis, Doubt, Evidence, Onset};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse, parse_keeping, parse_lenient};
 use msf_smt::smtlib::printer::PrintError;
@@ -128,8 +128,9 @@ pub(crate) struct Found {
     /// The text of its file.
     pub(crate) text: String,
     pub(crate) script: Stored,
-    /// The individual and its structural class, if a search found it.
-    pub(crate) individual: Option<(u32, String)>,
+    /// The script's number and its structural class, if a search found it.
+    #[serde(rename = "individual")]
+    pub(crate) bred_as: Option<(u32, String)>,
     /// The candidate of which this is the part that stays slow without that one's cause.
     pub(crate) part_of: Option<usize>,
     #[serde(default)]
@@ -140,8 +141,8 @@ pub(crate) struct Found {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) limit: Option<Duration>,
     /// `None` unless a search found it. A run of 0.5.0 or earlier has none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) place: Option<Place>,
+    #[serde(rename = "place", default, skip_serializing_if = "Option::is_none")]
+    pub(crate) clues: Option<Clues>,
     /// The files of the unexamined candidates that probably share its result. A merge of runs keeps
     /// only these names of most of them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -174,17 +175,17 @@ impl Found {
     }
 
     /// Whether it is one of the scripts that the list counts: neither known nor a part.
-    pub(super) fn is_instance(&self) -> bool {
+    pub(super) fn is_counted(&self) -> bool {
         !self.is_known() && self.part_of.is_none()
     }
 
     /// A part of the candidate with the id `whole`.
     pub(super) fn part(&self, whole: usize, script: Stored) -> Found {
-        Found { script, part_of: Some(whole), place: None, stands_for: Vec::new(), ..self.clone() }
+        Found { script, part_of: Some(whole), clues: None, stands_for: Vec::new(), ..self.clone() }
     }
 
     pub(crate) fn pattern_name(&self) -> String {
-        self.individual
+        self.bred_as
             .as_ref()
             .map_or_else(|| self.name.clone(), |(id, _)| format!("individual-{id}"))
     }
@@ -198,7 +199,7 @@ pub(crate) enum Fact {
     Diagnosed(Box<Signature>),
     /// Only the assertions and operators that it needs to be slow.
     Narrowed(Box<Form>),
-    /// This makes it a witness.
+    /// With this it counts as reduced.
     Reduced(Box<Reduced>),
     Generalised(Option<LearnedPattern>),
     /// The runs of a confirmation of this script that was stopped.
@@ -316,9 +317,9 @@ impl Judgement {
         self.comparison.as_ref().is_some_and(Comparison::may_be_luck)
     }
 
-    /// Why a confirmed script with this support is folded away.
-    pub(super) fn fold(&self, support: Support) -> Option<Fold> {
-        Fold::of_confirmed(self.evidence()?, self.comparison.as_ref(), support)
+    /// Why a confirmed script with this support is ranked last.
+    pub(super) fn doubt(&self, support: Support) -> Option<Doubt> {
+        Doubt::of_confirmed(self.evidence()?, self.comparison.as_ref(), support)
     }
 
     /// Whether it is no defect. An unverified answer leaves that open, and so does a run that was

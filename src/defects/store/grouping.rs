@@ -1,5 +1,5 @@
 //! Sorts the candidates into causes by the [rules](super::rules). The result is a function of the
-//! stored facts, so a new witness can correct it.
+//! stored facts, so a new reduced script can correct it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,24 +12,25 @@ use super::signature::Signature;
 const MOST_EXAMPLES: usize = 5;
 /// So many scripts are reduced for one rank. A reduction can lose what a script has promised.
 const TRIES_FOR_RANK: usize = 3;
-/// A candidate is compared with so many witnesses of a cause, beside the known and the bisected
-/// ones. A merge of runs has thousands.
+/// A candidate is compared with so many reduced scripts of a cause, beside the known and the
+/// bisected ones. A merge of runs has thousands.
 const MOST_COMPARED: usize = 24;
 
 /// One cause and its candidates.
 #[derive(Clone, Debug)]
 pub(crate) struct Cause {
-    /// The signature that candidates are compared with. It comes from the most exact witness.
+    /// The signature that candidates are compared with. It comes from the most exact reduced
+    /// script.
     pub(crate) key: Option<Signature>,
     /// The reduced candidates, the most exact first.
-    pub(super) witnesses: Vec<(usize, Link)>,
-    /// The witnesses that a candidate is compared with.
+    pub(super) reduced: Vec<(usize, Link)>,
+    /// The reduced scripts that a candidate is compared with.
     compared: Vec<usize>,
     /// The candidates that were not reduced.
     pub(super) attributed: Vec<(usize, Link)>,
-    /// The witness that is reported: a confirmed one, else one that is not refuted.
+    /// The script that is reported: a confirmed one, else one that is not refuted.
     pub(crate) best: usize,
-    /// The lowest number of its witnesses.
+    /// The lowest number of its reduced scripts.
     pub(crate) number: Option<u32>,
     /// A candidate from `--known` that has this cause.
     pub(super) known: Option<usize>,
@@ -39,7 +40,7 @@ impl Cause {
     fn starting_with(id: usize, entry: &Entry) -> Self {
         Cause {
             key: entry.signature().map(Signature::key),
-            witnesses: Vec::new(),
+            reduced: Vec::new(),
             compared: Vec::new(),
             attributed: Vec::new(),
             best: id,
@@ -49,39 +50,39 @@ impl Cause {
     }
 
     pub(super) fn members(&self) -> impl Iterator<Item = (usize, Link)> {
-        self.witnesses.iter().chain(&self.attributed).copied()
+        self.reduced.iter().chain(&self.attributed).copied()
     }
 
-    pub(super) fn witness_ids(&self) -> impl Iterator<Item = usize> {
-        self.witnesses.iter().map(|&(id, _)| id)
+    pub(super) fn reduced_ids(&self) -> impl Iterator<Item = usize> {
+        self.reduced.iter().map(|&(id, _)| id)
     }
 
     pub(super) fn unreduced_ids(&self) -> impl Iterator<Item = usize> {
         self.attributed.iter().map(|&(id, _)| id)
     }
 
-    /// The unreduced scripts that may be regressions, although the reported one is folded.
+    /// The unreduced scripts that may be regressions, although the reported one is ranked last.
     pub(super) fn hidden_regressions(&self, entries: &[Entry]) -> Vec<usize> {
-        if entries[self.best].fold().is_none() {
+        if entries[self.best].doubt().is_none() {
             return Vec::new();
         }
         self.unreduced_ids().filter(|&id| entries[id].promises_regression()).collect()
     }
 
     /// The unreduced scripts that would rank the defect higher, such as a regression behind a
-    /// folded witness, or a timeout where the reported one gives up.
+    /// script with a doubt, or a timeout where the reported one gives up.
     pub(super) fn better_examples(&self, entries: &[Entry]) -> Vec<usize> {
         let reported = &entries[self.best];
         let reported_rank = reported.merit().map(|it| it.rank);
         let tried: Vec<Rank> = self
-            .witness_ids()
+            .reduced_ids()
             .filter_map(|id| Rank::of(entries[id].diagnosed.as_deref()?))
             .collect();
 
         let is_better = |entry: &Entry| {
             let Some(rank) = entry.merit().map(|it| it.rank) else { return false };
             entry.promises_regression()
-                && (reported.fold().is_some() || Some(rank) < reported_rank)
+                && (reported.doubt().is_some() || Some(rank) < reported_rank)
                 && tried.iter().filter(|&&it| it <= rank).count() < TRIES_FOR_RANK
         };
         self.unreduced_ids().filter(|&id| is_better(&entries[id])).collect()
@@ -102,7 +103,7 @@ impl Cause {
         ids.sort_by_key(|&id| (entries[id].merit(), id));
 
         // An example carries no caveat, so it must have none that the defect lacks.
-        ids.retain(|&id| entries[id].fold() <= entries[self.best].fold());
+        ids.retain(|&id| entries[id].doubt() <= entries[self.best].doubt());
 
         let mut shown = BTreeSet::from([None, symptom(self.best)]);
         ids.retain(|&id| !entries[id].is_refuted() && shown.insert(symptom(id)));
@@ -110,7 +111,7 @@ impl Cause {
         ids
     }
 
-    fn add_witness(&mut self, id: usize, link: Link, entries: &[Entry]) {
+    fn add_reduced(&mut self, id: usize, link: Link, entries: &[Entry]) {
         let entry = &entries[id];
         // Two scripts with the same stacks need only the operators that they share.
         if let (Link::Stacks(_), Some(key), Some(signature)) =
@@ -132,7 +133,7 @@ impl Cause {
             self.compared.push(id);
         }
         self.number = self.number.into_iter().chain(entry.number).min();
-        self.witnesses.push((id, link));
+        self.reduced.push((id, link));
     }
 }
 
@@ -159,11 +160,14 @@ impl Grouping {
         causes
     }
 
-    /// Takes in new facts about these candidates. Only a fact about a witness or a member can
-    /// change the others.
+    /// Takes in new facts about these candidates. Only a fact about a reduced script or a member
+    /// can change the others.
     pub(super) fn update(&mut self, entries: &[Entry], changed: &[usize]) {
-        if changed.iter().any(|id| entries[*id].is_witness() || self.cause_of.contains_key(id)) {
-            *self = Grouping::of_witnesses(entries);
+        if changed
+            .iter()
+            .any(|id| entries[*id].counts_as_reduced() || self.cause_of.contains_key(id))
+        {
+            *self = Grouping::of_reduced(entries);
             (0..entries.len()).for_each(|id| self.attribute(id, entries));
         } else {
             for &id in changed {
@@ -172,12 +176,12 @@ impl Grouping {
         }
     }
 
-    /// The most exact witnesses come first and start the causes, so that a vague one cannot join
-    /// two of them.
-    fn of_witnesses(entries: &[Entry]) -> Self {
-        let mut witnesses: Vec<usize> =
-            (0..entries.len()).filter(|&id| entries[id].is_witness()).collect();
-        witnesses.sort_by_key(|&id| {
+    /// The most exact reduced scripts come first and start the causes, so that a vague one cannot
+    /// join two of them.
+    fn of_reduced(entries: &[Entry]) -> Self {
+        let mut reduced: Vec<usize> =
+            (0..entries.len()).filter(|&id| entries[id].counts_as_reduced()).collect();
+        reduced.sort_by_key(|&id| {
             let entry = &entries[id];
             let signature = entry.signature();
             let runs_several_changes =
@@ -188,7 +192,7 @@ impl Grouping {
             (is_newly_diagnosed, runs_several_changes, vagueness, entry.tokens, id)
         });
 
-        Grouping::of_sorted(witnesses, entries)
+        Grouping::of_sorted(reduced, entries)
     }
 
     /// Groups candidates that have evidence but no cause, as if they were reduced.
@@ -200,14 +204,14 @@ impl Grouping {
         Grouping::of_sorted(ids, entries)
     }
 
-    fn of_sorted(witnesses: Vec<usize>, entries: &[Entry]) -> Self {
+    fn of_sorted(reduced: Vec<usize>, entries: &[Entry]) -> Self {
         let mut grouping = Grouping::default();
-        for id in witnesses {
+        for id in reduced {
             let (index, link) = grouping.nearest(&entries[id], entries).unwrap_or_else(|| {
                 grouping.causes.push(Cause::starting_with(id, &entries[id]));
                 (grouping.causes.len() - 1, Link::First)
             });
-            grouping.causes[index].add_witness(id, link, entries);
+            grouping.causes[index].add_reduced(id, link, entries);
             grouping.cause_of.insert(id, index);
         }
         grouping
@@ -232,8 +236,8 @@ impl Grouping {
         let rewrite_causes =
             standing.flat_map(|it| &it.key).filter(|it| !it.rewrites.is_empty()).count();
         let links = self.causes.iter().enumerate().filter_map(|(index, cause)| {
-            let witnesses = cause.compared.iter().map(|&id| &entries[id]).collect();
-            let pair = Pair { key: cause.key.as_ref(), witnesses, candidate, rewrite_causes };
+            let reduced = cause.compared.iter().map(|&id| &entries[id]).collect();
+            let pair = Pair { key: cause.key.as_ref(), reduced, candidate, rewrite_causes };
             Some((index, pair.link()?))
         });
 

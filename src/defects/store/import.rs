@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::candidates::Candidate;
 use super::entry::Entry;
 use super::event::{Dismissal, Fact, Form, Found, Origin, Reduced, Stored};
-use super::placing::{MOST_PROBABLE, choose_varied};
+use super::probable_causes::{MOST_PROBABLE, choose_varied};
 use super::state::Store;
 use crate::defects::growth::Growing;
 use crate::defects::known::Pattern;
@@ -21,7 +21,7 @@ use msf_smt::smtlib::script::Script;
 /// The caller has checked that the solvers have the same names. `known` are our known patterns.
 /// Each store that is passed by value is freed after its turn.
 pub(crate) fn adopt(store: &mut Store, others: Vec<impl Borrow<Store>>, known: &[Pattern]) {
-    let is_open = |it: &Entry| it.dismissed.is_none() && it.found.is_instance();
+    let is_open = |it: &Entry| it.dismissed.is_none() && it.found.is_counted();
     let open = store.entries.iter().enumerate().filter(|(_, it)| is_open(it));
     let by_text: HashMap<String, usize> =
         open.map(|(id, entry)| (entry.found.text.clone(), id)).collect();
@@ -85,7 +85,7 @@ fn adopt_from(
 
         // A user's script is not dismissed as luck. A short budget leaves out some of its commands,
         // and one of them may be the slow one.
-        let is_of_search = store.entries[id].found.place.is_some() && entry.found.place.is_some();
+        let is_of_search = store.entries[id].found.clues.is_some() && entry.found.clues.is_some();
         let digest = |entry: &Entry| digest_script(&entry.found.script.0);
         let is_same_script = is_of_search
             || (entry.dismissed.is_some() && digest(&store.entries[id]) == digest(entry));
@@ -162,16 +162,16 @@ pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
 /// Makes the templates that it leaves out candidates of `store`. As seeds they would not be slow.
 pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store) {
     for entry in find_unconfirmed(other) {
-        let Found { individual, script, text, origin, place, .. } = entry.found.clone();
-        let (Some(growing), Some(individual), Some(search)) =
-            (entry.growing(), individual, entry.search.as_deref().cloned())
+        let Found { bred_as, script, text, origin, clues, .. } = entry.found.clone();
+        let (Some(growing), Some(bred_as), Some(search)) =
+            (entry.growing(), bred_as, entry.search.as_deref().cloned())
         else {
             continue;
         };
 
         // The target has changed since, so the template is timed again.
         let form = Form::of_template(Growing { series: None, ..growing.clone() });
-        let candidate = Candidate { individual, script, text, search, origin, place };
+        let candidate = Candidate { bred_as, script, text, search, origin, clues };
         if let Some(id) = store.add_candidate(candidate) {
             store.note(id, Fact::Narrowed(Box::new(form)));
         }
@@ -195,19 +195,19 @@ fn find_unconfirmed(store: &Store) -> Vec<&Entry> {
     let hidden = store.defects().flat_map(|cause| cause.hidden_regressions(&store.entries));
     open.extend(hidden.map(|id| &store.entries[id]));
 
-    open.sort_by_key(|entry| !entry.is_witness());
+    open.sort_by_key(|entry| !entry.counts_as_reduced());
     open
 }
 
-/// The unreduced scripts of each cause that has one of these witnesses, and a varied sample of its
-/// probable ones. A fix may have missed them.
-pub(crate) fn unreduced_beside(store: &Store, witnesses: &[&Script]) -> Vec<Script> {
-    let hashes: HashSet<u128> = witnesses.iter().map(|it| canonical_hash(it)).collect();
+/// The unreduced scripts of each cause that has one of these reduced scripts, and a varied sample
+/// of its probable ones. A fix may have missed them.
+pub(crate) fn unreduced_beside(store: &Store, reduced: &[&Script]) -> Vec<Script> {
+    let hashes: HashSet<u128> = reduced.iter().map(|it| canonical_hash(it)).collect();
     let is_named = |id: usize| hashes.contains(&canonical_hash(store.entries[id].script()));
 
     let mut ids = Vec::new();
     for (cause, probable) in store.grouping.with_probable(&store.entries) {
-        if cause.witness_ids().any(is_named) {
+        if cause.reduced_ids().any(is_named) {
             ids.extend(cause.unreduced_ids());
             ids.extend(choose_varied(&probable, MOST_PROBABLE, &store.entries));
         }
@@ -218,13 +218,14 @@ pub(crate) fn unreduced_beside(store: &Store, witnesses: &[&Script]) -> Vec<Scri
     ids.into_iter().map(|id| store.entries[id].found.script.0.compacted()).collect()
 }
 
-/// The witnesses, and the candidates that belong to no witness. Refuted ones are left out, so that
-/// they hide no later defect.
+/// The reduced scripts, and the candidates that belong to none of them. Refuted ones are left out,
+/// so that they hide no later defect.
 fn met(store: &Store) -> impl Iterator<Item = (usize, &Entry)> {
     store.entries.iter().enumerate().filter(|&(id, entry)| {
         let cause = store.grouping.cause_of(id);
-        let is_covered = cause
-            .is_some_and(|cause| !entry.is_witness() && !store.entries[cause.best].is_refuted());
+        let is_covered = cause.is_some_and(|cause| {
+            !entry.counts_as_reduced() && !store.entries[cause.best].is_refuted()
+        });
         !is_covered && (entry.is_confirmed() || !entry.is_refuted())
     })
 }

@@ -1,4 +1,4 @@
-//! Confirms a witness: which of its forms are tried, and which judgement stands.
+//! Confirms a reduced script: which of its forms are tried, and which judgement stands.
 
 use std::collections::BTreeSet;
 
@@ -84,11 +84,11 @@ impl<'a> Judging<'a, '_> {
         // A missing rewrite does not depend on the seed.
         let lacks_rewrite = self.entry.signature().is_some_and(|it| !it.rewrites.is_empty());
         let was_clear = self.entry.diagnosed.as_ref().is_some_and(|it| {
-            it.fold.is_none() && it.diagnosis.iter().all(|it| it.robustness == Robustness::Stable)
+            it.doubt.is_none() && it.diagnosis.iter().all(|it| it.robustness == Robustness::Stable)
         });
 
         (lacks_rewrite && judged.is_luck())
-            || (was_clear && judged.fold(Support::Standard).is_some())
+            || (was_clear && judged.doubt(Support::Standard).is_some())
     }
 
     /// If this is stopped, the finished runs are noted, and the next confirmation reuses them.
@@ -153,7 +153,7 @@ impl<'a> Judging<'a, '_> {
 pub(super) fn stands(earlier: &Judgement, entry: &Entry, later: &Judgement) -> bool {
     let is_regression = |it: &Judgement| {
         it.comparison.as_ref().is_some_and(|it| !it.may_be_luck())
-            && it.fold(Support::Standard).is_none()
+            && it.doubt(Support::Standard).is_none()
     };
     match later.refusal() {
         Some(_) => entry.is_judgement_old || !is_disproved(later),

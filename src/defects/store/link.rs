@@ -4,7 +4,7 @@ use super::signature::Signature;
 use super::signature::words::list_operators;
 use crate::defects::reports::{Certainty, Joined};
 
-/// Two witnesses whose sampled stacks are at least so alike are stuck in the same code.
+/// Two reduced scripts whose sampled stacks are at least so alike are stuck in the same code.
 pub(super) const ALIKE: f64 = 0.5;
 
 /// Why a candidate belongs to a cause, from the weakest reason to the strongest.
@@ -12,29 +12,29 @@ pub(super) const ALIKE: f64 = 0.5;
 pub(super) enum Link {
     /// Each changed function that it runs is that of a cause, and this is one of those.
     Changes,
-    /// It needs the operators of a witness that was joined by its stacks.
-    Witness,
+    /// It needs the operators of a reduced script that was joined by its stacks.
+    AnotherScript,
     /// Both are of one theory, and neither operators nor stacks can tell more.
     Theory,
     /// Its stacks are so alike.
     Stacks(f64),
-    /// The pattern of a witness occurs in it.
+    /// The pattern of a reduced script occurs in it.
     Pattern,
     /// It needs the cause's operators. With the likeness of the stacks, if both were sampled.
     Operators(Option<f64>),
     KnownLimit,
-    /// It fails in the same component as a witness, since the same release.
+    /// It fails in the same component as a reduced script, since the same release.
     Component,
     /// The same changed default or new switch cures it.
     Cure,
-    /// It runs the same changed function as a witness, and neither runs another.
+    /// It runs the same changed function as a reduced script, and neither runs another.
     Change,
     Rewrite,
     /// The cost of the same function grows with its size.
     Growth,
-    /// It equals a witness up to names and literals.
+    /// It equals a reduced script up to names and literals.
     Shape,
-    /// It fails from the same commit on as a witness.
+    /// It fails from the same commit on as a reduced script.
     Culprit,
     First,
 }
@@ -63,7 +63,7 @@ impl Link {
             Link::Pattern => "the learned pattern occurs in it".into(),
             Link::Stacks(alike) => stacks(alike),
             Link::Theory => "it fails in the same way in the same theory".into(),
-            Link::Witness => "it needs the operators of another script".into(),
+            Link::AnotherScript => "it needs the operators of another script".into(),
             Link::Changes => "it runs only the changed functions of this and other causes".into(),
         };
         Joined { because, certainty: self.certainty() }
@@ -81,9 +81,11 @@ impl Link {
             Link::Component | Link::KnownLimit | Link::Pattern | Link::Operators(Some(ALIKE..)) => {
                 Certainty::Medium
             }
-            Link::Operators(_) | Link::Stacks(_) | Link::Theory | Link::Witness | Link::Changes => {
-                Certainty::Low
-            }
+            Link::Operators(_)
+            | Link::Stacks(_)
+            | Link::Theory
+            | Link::AnotherScript
+            | Link::Changes => Certainty::Low,
         }
     }
 }

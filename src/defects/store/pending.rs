@@ -9,25 +9,25 @@ use super::examine::Examine;
 use super::grouping::Cause;
 use super::link::Link;
 use super::operators::applications;
-use super::placing::Area;
 use super::plan::Plan;
-use super::reuse::Placed;
+use super::probable_causes::Area;
+use super::reuse::ProbableMembers;
 use super::rules::{may_share_cause, share_change};
 use super::signature::Signature;
 use super::state::Store;
-use super::steps::{Doubt, Occasion, Step};
-use crate::defects::reports::Fold;
+use super::steps::{Occasion, Step, Uncertainty};
+use crate::defects::reports::Doubt;
 
 /// Scripts from `--known` that are narrowed for each cause before it is confirmed. A night leaves
 /// thousands.
 const MOST_KNOWN: usize = 16;
-/// Witnesses of a cause that are tried for a confirmation before it is left to spare time.
+/// Reduced scripts of a cause that are tried for a confirmation before it is left to spare time.
 const CONFIRM_TRIES: usize = 3;
-/// Witnesses of a cause after which no further one is reduced to get a better report.
-const MOST_WITNESSES: usize = 5;
-/// Witnesses after which none is reduced for a further example. Scripts that were reduced as new
-/// causes can join a cause, and reach [`MOST_WITNESSES`] by themselves.
-const MOST_WITNESSES_FOR_EXAMPLES: usize = 10;
+/// Reduced scripts of a cause after which no further one is reduced to get a better report.
+const MOST_REDUCED: usize = 5;
+/// Reduced scripts after which none is reduced for a further example. Scripts that were reduced as
+/// new causes can join a cause, and reach [`MOST_REDUCED`] by themselves.
+const MOST_REDUCED_FOR_EXAMPLES: usize = 10;
 /// A cause with so many examined scripts seldom hides another.
 const ENOUGH_MEMBERS: usize = 8;
 /// Candidates are about equally unusual within one of so many grades.
@@ -81,8 +81,10 @@ impl Pending<'_> {
         let has_reference = store.setting().conditions.has_reference();
         let mut ids = match step {
             Step::Confirm | Step::Generalise if !has_reference => Vec::new(),
-            Step::Attribute => self.most_unusual(Entry::is_unplaced),
-            Step::Check(doubt) => self.most_unusual(|it| self.doubt_of(it) == Some(doubt)),
+            Step::Attribute => self.most_unusual(Entry::lacks_probable_cause),
+            Step::Check(uncertainty) => {
+                self.most_unusual(|it| self.uncertainty_of(it) == Some(uncertainty))
+            }
             // It only precedes other steps: see `next_for`.
             Step::Narrow => Vec::new(),
             Step::Reduce(occasion) => self.to_reduce(occasion),
@@ -125,24 +127,28 @@ impl Pending<'_> {
         self.entry(id).dismissed.is_none() && !self.store.done.contains(&(step, id))
     }
 
-    /// The reported witnesses that meet a condition.
+    /// The reported scripts that meet a condition.
     fn reported(&self, is_wanted: impl Fn(&Entry) -> bool) -> Vec<usize> {
         self.store.causes().map(|it| it.best).filter(|&id| is_wanted(self.entry(id))).collect()
     }
 
-    /// `None` if the candidate has no provisional place.
-    fn doubt_of(&self, entry: &Entry) -> Option<Doubt> {
+    /// `None` if the candidate has no probable cause.
+    fn uncertainty_of(&self, entry: &Entry) -> Option<Uncertainty> {
         let like = entry.like()?;
         let is_sure = match self.store.met_cause_of(like) {
-            Some(cause) => cause.witnesses.len() + cause.attributed.len() >= ENOUGH_MEMBERS,
+            Some(cause) => cause.reduced.len() + cause.attributed.len() >= ENOUGH_MEMBERS,
             None => self.entry(like).dismissed.is_some(),
         };
-        // A probe was built for the rewrite that gives it its place.
-        Some(if is_sure || self.is_late_probe(entry) { Doubt::Low } else { Doubt::High })
+        // A probe was built for the rewrite that is its probable cause.
+        Some(if is_sure || self.is_late_probe(entry) {
+            Uncertainty::Low
+        } else {
+            Uncertainty::High
+        })
     }
 
-    /// Between releases, most defects of probes are folded. So once a night has failed, all other
-    /// scripts come first.
+    /// Between releases, most defects of probes are ranked last. So once a night has failed, all
+    /// other scripts come first.
     fn is_late_probe(&self, entry: &Entry) -> bool {
         entry.found.origin == Origin::Probe
             && self.examiner.diagnoses()
@@ -176,15 +182,17 @@ impl Pending<'_> {
         let store = self.store;
         let is_vague = |id: usize| self.entry(id).signature().is_some_and(Signature::is_vague);
         let has_sure_defect = store.has_sure_defect();
-        let is_folded = |id: usize| {
-            store.expected_fold(id).is_some_and(|fold| fold != Fold::Probe || has_sure_defect)
+        let is_ranked_last = |id: usize| {
+            store.expected_doubt(id).is_some_and(|doubt| doubt != Doubt::Probe || has_sure_defect)
         };
-        let unfolded = || self.without_witness().filter(|&id| !is_folded(id));
+        let undoubted = || self.without_reduced_script().filter(|&id| !is_ranked_last(id));
 
         match occasion {
-            Occasion::New => unfolded().filter(|&id| !is_vague(id)).collect(),
-            Occasion::Vague => unfolded().collect(),
-            Occasion::Folded => self.without_witness().filter(|&id| is_folded(id)).collect(),
+            Occasion::New => undoubted().filter(|&id| !is_vague(id)).collect(),
+            Occasion::Vague => undoubted().collect(),
+            Occasion::RankedLast => {
+                self.without_reduced_script().filter(|&id| is_ranked_last(id)).collect()
+            }
             Occasion::Doubtful => {
                 store.grouping.causes.iter().flat_map(|it| self.doubtful(it)).collect()
             }
@@ -194,13 +202,13 @@ impl Pending<'_> {
             Occasion::Unfinished => {
                 let is_due = |cause: &&Cause| {
                     let best = self.entry(cause.best);
-                    let fold = store.fold_of(cause).or(best.fold());
-                    let is_left_to_run =
-                        self.plan.placed == Placed::Counted && store.is_of_search(cause.best);
+                    let doubt = store.doubt_of(cause).or(best.doubt());
+                    let is_left_to_run = self.plan.probable == ProbableMembers::Counted
+                        && store.is_of_search(cause.best);
 
                     best.is_partly_reduced()
                         && !is_left_to_run
-                        && (self.plan.reduces_folded() || fold.is_none())
+                        && (self.plan.reduces_ranked_last() || doubt.is_none())
                 };
                 store.causes().filter(is_due).map(|it| it.best).collect()
             }
@@ -211,57 +219,58 @@ impl Pending<'_> {
             Occasion::Example => {
                 // A reduction can change an example's symptom, so that another takes its place.
                 let open =
-                    store.defects().filter(|it| it.witnesses.len() < MOST_WITNESSES_FOR_EXAMPLES);
+                    store.defects().filter(|it| it.reduced.len() < MOST_REDUCED_FOR_EXAMPLES);
                 let examples = open.flat_map(|it| it.further_examples(&store.entries));
                 examples.filter(|&id| self.entry(id).reduced.is_none()).collect()
             }
             Occasion::Spare => {
                 let mut causes: Vec<&Cause> =
                     store.grouping.causes.iter().filter(|it| it.key.is_some()).collect();
-                causes.sort_by_key(|cause| cause.witnesses.len());
+                causes.sort_by_key(|cause| cause.reduced.len());
                 causes.into_iter().filter_map(|cause| cause.unreduced_ids().last()).collect()
             }
         }
     }
 
-    /// The candidates that have no cause, or one whose witnesses have all failed. A search's
+    /// The candidates that have no cause, or one whose reduced scripts have all failed. A search's
     /// candidate is left to spare time if several like it were reduced to another cause: a merge of
     /// runs may have hundreds.
-    fn without_witness(&self) -> impl Iterator<Item = usize> {
-        let witnesses = self.store.grouping.causes.iter().flat_map(Cause::witness_ids);
+    fn without_reduced_script(&self) -> impl Iterator<Item = usize> {
+        let reduced = self.store.grouping.causes.iter().flat_map(Cause::reduced_ids);
         let before_other_cause = |id: usize| {
             let found = self.entry(id).diagnosed.as_deref()?;
             (!share_change(found, self.entry(id).signature()?)).then_some(found)
         };
-        let strayed: Vec<&Signature> = witnesses.filter_map(before_other_cause).collect();
+        let strayed: Vec<&Signature> = reduced.filter_map(before_other_cause).collect();
         let is_promising = move |&id: &usize| {
             let entry = self.entry(id);
             let is_alike = |it| entry.signature().is_some_and(|own| share_change(it, own));
-            entry.found.place.is_none()
+            entry.found.clues.is_none()
                 || strayed.iter().filter(|it| is_alike(it)).count() < CONFIRM_TRIES
         };
 
-        let failed = self.store.causes().filter(|cause| self.needs_witness(cause));
+        let failed = self.store.causes().filter(|cause| self.needs_reduced_script(cause));
         self.store.without_cause().filter(is_promising).chain(failed.flat_map(Cause::unreduced_ids))
     }
 
-    /// Whether all witnesses of a cause failed their confirmation, and another is worth a try.
-    fn needs_witness(&self, cause: &Cause) -> bool {
+    /// Whether all reduced scripts of a cause failed their confirmation, and another is worth a
+    /// try.
+    fn needs_reduced_script(&self, cause: &Cause) -> bool {
         let has_failed = |entry: &Entry| {
             (entry.judged.is_some() || entry.dismissed.is_some()) && !entry.is_confirmed()
         };
         cause.key.is_some()
-            && cause.witnesses.len() < CONFIRM_TRIES
-            && cause.witness_ids().all(|id| has_failed(self.entry(id)))
+            && cause.reduced.len() < CONFIRM_TRIES
+            && cause.reduced_ids().all(|id| has_failed(self.entry(id)))
     }
 
     /// A missing rewrite says more than a pattern would.
     fn needs_pattern(&self, cause: &Cause) -> bool {
         cause.key.as_ref().is_none_or(|key| key.rewrites.is_empty())
-            && cause.witness_ids().all(|id| !self.entry(id).is_generalised)
+            && cause.reduced_ids().all(|id| !self.entry(id).is_generalised)
     }
 
-    /// A cause is confirmed once, and again only by a witness that shows it better.
+    /// A cause is confirmed once, and again only by a reduced script that shows it better.
     fn to_confirm(&self, cause: &Cause) -> Option<usize> {
         let best = self.entry(cause.best);
         let is_imported = best.judged.as_ref().is_some_and(|judged| judged.verdict.is_none());
@@ -272,22 +281,22 @@ impl Pending<'_> {
         let rank =
             |entry: &Entry| (entry.merit(), entry.signature().map(|it| it.key().vagueness()));
         cause
-            .witness_ids()
+            .reduced_ids()
             .filter(|&id| self.entry(id).judged.is_none() && self.is_open(Step::Confirm, id))
             .find(|&id| !best.is_confirmed() || rank(self.entry(id)) < rank(best))
     }
 
     /// The candidates that need an operator which no reduction for this cause began with. Also
-    /// those that need only its missing rewrite, while the reported witness needs more.
+    /// those that need only its missing rewrite, while the reported script needs more.
     fn doubtful(&self, cause: &Cause) -> Vec<usize> {
         let operators = |id: usize| {
             self.entry(id).narrowed.iter().flat_map(|it| &it.signature).flat_map(|it| &it.operators)
         };
-        let mut seen: BTreeSet<&String> = cause.witness_ids().flat_map(operators).collect();
+        let mut seen: BTreeSet<&String> = cause.reduced_ids().flat_map(operators).collect();
         seen.extend(cause.key.iter().flat_map(|key| &key.operators));
 
         let wants_sufficient = cause.known.is_none()
-            && cause.witnesses.len() < MOST_WITNESSES
+            && cause.reduced.len() < MOST_REDUCED
             && !self.entry(cause.best).has_sufficient_rewrite();
         let is_doubtful = |&&(id, link): &&(usize, Link)| match link {
             Link::Operators(_) => operators(id).any(|it| !seen.contains(it)),
@@ -297,16 +306,16 @@ impl Pending<'_> {
     }
 
     /// The smallest scripts from `--known` that nobody has examined, and that share most operators
-    /// with these witnesses.
-    fn known_like(&self, witnesses: &[usize]) -> Vec<usize> {
-        if witnesses.is_empty() {
+    /// with these reduced scripts.
+    fn known_like(&self, reduced: &[usize]) -> Vec<usize> {
+        if reduced.is_empty() {
             return Vec::new();
         }
-        let signatures = witnesses.iter().filter_map(|&id| self.entry(id).signature());
+        let signatures = reduced.iter().filter_map(|&id| self.entry(id).signature());
         let operators: BTreeSet<&String> = signatures.flat_map(|it| &it.operators).collect();
 
         // One function may grow on any operators.
-        let grows = witnesses.iter().any(|&id| self.entry(id).growing().is_some());
+        let grows = reduced.iter().any(|&id| self.entry(id).growing().is_some());
 
         let mut ranked = Vec::new();
         for (id, entry) in self.store.entries.iter().enumerate() {

@@ -2,15 +2,16 @@
 
 use super::entry::Entry;
 use super::examine::Examine;
-use super::reuse::Placed;
+use super::reuse::ProbableMembers;
 use super::state::Store;
-use super::steps::{Doubt, Occasion, Step};
+use super::steps::{Occasion, Step, Uncertainty};
 use crate::defects::reports::expenses::Purpose;
 
-/// While a search runs, the steps that mostly repeat what is known, or that lead to a folded
-/// defect, may take this share of its solver time.
+/// While a search runs, the steps that mostly repeat what is known, or that lead to a defect that
+/// is ranked last, may take this share of its solver time.
 const ROUTINE_SHARE: f64 = 0.15;
-/// Doubtful places are checked while all attribution has taken less than this share of it.
+/// Uncertain probable causes are checked while all attribution has taken less than this share of
+/// it.
 const CHECK_SHARE: f64 = 0.6;
 /// A reduction pauses after so many limits, or this share of what is left of the budget.
 /// It continues once the other causes are confirmed, so that one hard script does not keep them
@@ -29,13 +30,13 @@ const PRIORITY: [Step; 17] = [
     Step::Reduce(Occasion::New),
     Step::Reduce(Occasion::Vague),
     Step::Reduce(Occasion::Promising),
-    Step::Check(Doubt::High),
-    Step::Reduce(Occasion::Folded),
+    Step::Check(Uncertainty::High),
+    Step::Reduce(Occasion::RankedLast),
     Step::Reduce(Occasion::Doubtful),
     Step::Reduce(Occasion::Unfinished),
     Step::Generalise,
     Step::Explain,
-    Step::Check(Doubt::Low),
+    Step::Check(Uncertainty::Low),
     Step::Reduce(Occasion::Retry),
     Step::Reduce(Occasion::Example),
     Step::Repeat,
@@ -52,7 +53,7 @@ pub(crate) struct Plan {
     /// Candidates of this generation and later ones wait. A store has such after a power cut has
     /// shortened the run's log.
     pub(super) generation: u32,
-    pub(super) placed: Placed,
+    pub(super) probable: ProbableMembers,
 }
 
 /// Where a run stands.
@@ -77,7 +78,7 @@ pub(crate) enum Goal {
     Counts,
     /// A finished report of each.
     Reports,
-    /// Further witnesses for the causes that are refuted.
+    /// Further reduced scripts for the causes that are refuted.
     Retries,
     /// Full confirmations and reduced examples. A run or a second triage has time for these.
     Evidence,
@@ -106,8 +107,8 @@ impl Plan {
         };
         // A search that has had the time of one reduction may have found a simpler script.
         let has_searched = if analyses { seconds > longest } else { is_first && confirms };
-        // Further scripts of a cause are not reduced while one without a place waits.
-        let has_no_queue = !store.entries().iter().any(Entry::is_unplaced);
+        // Further scripts of a cause are not reduced while one without a probable cause waits.
+        let has_no_queue = !store.entries().iter().any(Entry::lacks_probable_cause);
         let has_spare = has_no_queue && store.seconds() < routine;
 
         let is_allowed = |step: &Step| match step {
@@ -117,12 +118,16 @@ impl Plan {
             Step::Attribute | Step::Narrow | Step::Reduce(Occasion::New | Occasion::Promising) => {
                 reduces
             }
-            Step::Reduce(Occasion::Folded) => {
+            Step::Reduce(Occasion::RankedLast) => {
                 reduces
                     && (!store.has_sure_defect() || has_time(Purpose::Reductions, ROUTINE_SHARE))
             }
-            Step::Check(Doubt::High) => reduces && has_time(Purpose::Attribution, CHECK_SHARE),
-            Step::Check(Doubt::Low) => reduces && has_time(Purpose::Attribution, ROUTINE_SHARE),
+            Step::Check(Uncertainty::High) => {
+                reduces && has_time(Purpose::Attribution, CHECK_SHARE)
+            }
+            Step::Check(Uncertainty::Low) => {
+                reduces && has_time(Purpose::Attribution, ROUTINE_SHARE)
+            }
             Step::Reduce(Occasion::Vague) => {
                 has_searched || (is_first && reduces && seconds > longest / 3.0)
             }
@@ -136,13 +141,13 @@ impl Plan {
             Step::Reduce(Occasion::Spare) => learns && has_spare,
         };
 
-        // A run's first report waits least for the candidates without a place.
+        // A run's first report waits least for the candidates without a probable cause.
         let most_attribution = if is_first { longest / 5.0 } else { longest };
         Plan {
             steps: order_steps(store, most_attribution).into_iter().filter(is_allowed).collect(),
             left: f64::INFINITY,
             generation: generation.unwrap_or(u32::MAX),
-            placed: Placed::Checked,
+            probable: ProbableMembers::Checked,
         }
     }
 
@@ -163,28 +168,30 @@ impl Plan {
         if left < store.setting().conditions.confirm_limit_seconds {
             steps.sort_by_key(|step| step.purpose() == Purpose::Confirmation);
         }
-        Plan { steps, left, generation: u32::MAX, placed: Placed::Checked }
+        Plan { steps, left, generation: u32::MAX, probable: ProbableMembers::Checked }
     }
 
     /// A merge leaves to its runs what has a place in the list already: the probable members, the
-    /// causes that would be folded, and the paused reductions, whose time has no bound.
-    pub(crate) fn for_inputs(mut self, placed: Placed, store: &Store) -> Self {
-        self.steps.retain(|step| match (placed, step) {
-            (Placed::Counted, Step::Check(_)) => false,
-            (Placed::Counted, Step::Reduce(Occasion::Folded)) => !store.has_sure_defect(),
+    /// causes that would be ranked last, and the paused reductions, whose time has no bound.
+    pub(crate) fn for_inputs(mut self, probable: ProbableMembers, store: &Store) -> Self {
+        self.steps.retain(|step| match (probable, step) {
+            (ProbableMembers::Counted, Step::Check(_)) => false,
+            (ProbableMembers::Counted, Step::Reduce(Occasion::RankedLast)) => {
+                !store.has_sure_defect()
+            }
             _ => true,
         });
-        Plan { placed, ..self }
+        Plan { probable, ..self }
     }
 
-    /// Only the steps that give a candidate a place, or lead to a new defect.
+    /// Only the steps that give a candidate a probable cause, or lead to a new defect.
     pub(crate) fn only_urgent(mut self) -> Self {
         self.steps.retain(|&step| step.makes_defect() || step == Step::Attribute);
         self
     }
 
-    pub(super) fn reduces_folded(&self) -> bool {
-        self.steps.contains(&Step::Reduce(Occasion::Folded))
+    pub(super) fn reduces_ranked_last(&self) -> bool {
+        self.steps.contains(&Step::Reduce(Occasion::RankedLast))
     }
 
     /// CPU seconds after which a step pauses, if it can. It leaves enough for a confirmation,
@@ -211,8 +218,8 @@ impl Plan {
     }
 }
 
-/// CPU seconds from the end of a reduction to its confirmation. The witness's diagnosis and its
-/// test for luck each cost about what a candidate's attribution has cost.
+/// CPU seconds from the end of a reduction to its confirmation. The reduced script's diagnosis and
+/// its test for luck each cost about what a candidate's attribution has cost.
 fn estimate_confirmation(store: &Store) -> f64 {
     let conditions = &store.setting().conditions;
     let attributed = store.entries().iter().filter(|it| !it.is_new()).count();
@@ -229,7 +236,7 @@ impl Goal {
             | Step::Narrow
             | Step::Confirm
             | Step::Reduce(
-                Occasion::New | Occasion::Vague | Occasion::Folded | Occasion::Doubtful,
+                Occasion::New | Occasion::Vague | Occasion::RankedLast | Occasion::Doubtful,
             ) => true,
             Step::Locate
             | Step::Generalise

@@ -4,7 +4,7 @@
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
-use super::placing::choose_varied;
+use super::probable_causes::choose_varied;
 use super::views::JSON;
 use super::{Dismissal, Entry, Fact, Found, Session, Store, Stored, import};
 use msf_smt::smtlib::canonical::canonical_hash;
@@ -14,17 +14,17 @@ use msf_support::storage::{RecordError, names};
 /// A merge keeps the scripts of so many probable members of each cause of a run.
 const KEPT_PROBABLE: usize = 3;
 /// It keeps the stack samples of so many runs. They are a store's largest facts, and a report needs
-/// only those of one witness, which a short run gives again.
+/// only those of one reduced script, which a short run gives again.
 const RUNS_WITH_STACKS: usize = 16;
 
-/// What a triage does with the candidates to which their runs have given a provisional place.
+/// What a triage does with the candidates to which their runs have given a probable cause.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Placed {
+pub(crate) enum ProbableMembers {
     /// It examines them after all others.
     #[default]
     Checked,
-    /// It takes their places over, and keeps only the names of most. A cluster's night has too many
-    /// for anything else.
+    /// It takes over their probable causes, and keeps only the names of most. A cluster's night has
+    /// too many for anything else.
     Counted,
 }
 
@@ -35,7 +35,7 @@ pub(crate) struct Inputs {
     scripts: Vec<(Found, Option<Dismissal>)>,
     /// The position of the first script with each hash.
     first: HashMap<u128, usize>,
-    placed: Placed,
+    probable: ProbableMembers,
     /// The files of the candidates that are only counted.
     counted: HashSet<String>,
     /// The stores of the runs among them that had the triage's solvers.
@@ -55,12 +55,12 @@ pub(crate) struct Begun {
 }
 
 impl Inputs {
-    pub(crate) fn new(placed: Placed) -> Self {
-        Inputs { placed, ..Inputs::default() }
+    pub(crate) fn new(probable: ProbableMembers) -> Self {
+        Inputs { probable, ..Inputs::default() }
     }
 
-    pub(crate) fn placed(&self) -> Placed {
-        self.placed
+    pub(crate) fn probable(&self) -> ProbableMembers {
+        self.probable
     }
 
     /// Takes in a run before its scripts, with the triage that an experiment has made of it.
@@ -69,10 +69,10 @@ impl Inputs {
         let mut triage =
             if is_triaged { Store::read(&run.root.join(names::TRIAGE))? } else { None };
 
-        if self.placed == Placed::Counted {
+        if self.probable == ProbableMembers::Counted {
             import::adopt(&mut run, Vec::from_iter(&triage), &[]);
             run.group();
-            self.count_placed(&mut run);
+            self.count_probable(&mut run);
             triage.iter_mut().for_each(forget_unexamined);
 
             if self.runs.len() >= RUNS_WITH_STACKS {
@@ -90,8 +90,8 @@ impl Inputs {
         Ok(())
     }
 
-    /// Leaves only a name of each candidate with a provisional place, but for a varied sample.
-    fn count_placed(&mut self, run: &mut Store) {
+    /// Leaves only a name of each candidate with a probable cause, but for a varied sample.
+    fn count_probable(&mut self, run: &mut Store) {
         let mut by_cause = HashMap::<usize, Vec<usize>>::new();
         for (id, entry) in run.entries.iter().enumerate() {
             if let Some(like) = entry.like().filter(|&it| run.entries[it].dismissed.is_none()) {
@@ -108,7 +108,7 @@ impl Inputs {
             self.counted.insert(path.clone());
             run.entries[like].found.stands_for.push(path);
         }
-        run.individuals.clear();
+        run.bred.clear();
     }
 
     /// Whether this file is a candidate that is only counted.
@@ -116,9 +116,10 @@ impl Inputs {
         self.counted.contains(path)
     }
 
-    /// Whether the places that it takes over are those of these builds.
+    /// Whether the probable causes that it takes over are those of these builds.
     pub(crate) fn holds_for(&self, session: &Session, interrupt: &Interrupt) -> bool {
-        self.placed == Placed::Checked || self.runs.iter().all(|it| session.has_made(it, interrupt))
+        self.probable == ProbableMembers::Checked
+            || self.runs.iter().all(|it| session.has_made(it, interrupt))
     }
 
     /// Takes the text and script that the store of a run has for this file.
@@ -127,7 +128,7 @@ impl Inputs {
         let found = &mut self.runs[run].entries[id].found;
 
         // Only the script of an older run is compared again, when its results are taken over.
-        let script = if found.place.is_some() {
+        let script = if found.clues.is_some() {
             std::mem::take(&mut found.script)
         } else {
             found.script.clone()
@@ -141,7 +142,7 @@ impl Inputs {
         if let Some(&(run, id)) = self.of_runs.get(&found.path) {
             let of_run = &mut self.runs[run].entries[id].found;
             found.origin = of_run.origin;
-            found.place.clone_from(&of_run.place);
+            found.clues.clone_from(&of_run.clues);
             found.stands_for = std::mem::take(&mut of_run.stands_for);
         }
 
@@ -203,7 +204,7 @@ impl Inputs {
         match earlier {
             Some(earlier) if !session.has_made(&earlier, interrupt) => {}
             Some(earlier) if earlier.has_request_of(&store) => {
-                if self.placed == Placed::Checked {
+                if self.probable == ProbableMembers::Checked {
                     return Ok(Begun { store: earlier, loses_defects: false });
                 }
                 // A triage of one run may have reduced what the last merge left to it.

@@ -1,5 +1,15 @@
 //! Decides whether two scripts share a cause. The rules are asked in order, and the first that has
 //! evidence decides. No rule runs a solver.
+//!
+//! For example, between two releases a cause has one reduced script, which is slow since 4.8.9 and
+//! stuck in the string solver. If no stronger rule has evidence, three candidates fare like this:
+//!
+//! ```text
+//! first bad release  component   deciding rule  ruling
+//! 4.8.12             strings     by_release     another cause
+//! 4.8.9              arithmetic  by_component   another cause
+//! 4.8.9              strings     by_component   the same cause
+//! ```
 
 mod guess;
 
@@ -15,7 +25,7 @@ const RULES: [fn(&Pair<'_>) -> Ruling; 12] = [
     by_commit,
     by_growth,
     by_shape,
-    by_fold,
+    by_doubt,
     by_changed_function,
     by_cure,
     by_release,
@@ -37,7 +47,7 @@ enum Ruling {
 /// A cause, and a candidate that may have it.
 pub(super) struct Pair<'a> {
     pub(super) key: Option<&'a Signature>,
-    pub(super) witnesses: Vec<&'a Entry>,
+    pub(super) reduced: Vec<&'a Entry>,
     pub(super) candidate: &'a Entry,
     /// How many of the store's causes are missing rewrites.
     pub(super) rewrite_causes: usize,
@@ -62,18 +72,18 @@ impl<'a> Pair<'a> {
     }
 
     fn is_cause_known(&self) -> bool {
-        self.witnesses.iter().any(|it| it.found.is_known())
+        self.reduced.iter().any(|it| it.found.is_known())
     }
 
-    /// Each witness's diagnosis with the candidate's. A known cause is compared only by its known
-    /// witnesses, and only within one build: a newer build may have a second fault in the same
+    /// Each reduced script's diagnosis with the candidate's. A known cause is compared only by its
+    /// known ones, and only within one build: a newer build may have a second fault in the same
     /// component.
     fn diagnoses(&self) -> impl Iterator<Item = (&'a Diagnosis, &'a Diagnosis)> {
         let is_cause_known = self.is_cause_known();
-        self.witnesses.iter().filter_map(move |witness| {
-            let theirs = witness.diagnosis()?;
+        self.reduced.iter().filter_map(move |entry| {
+            let theirs = entry.diagnosis()?;
             let ours = self.candidate.diagnosis()?;
-            let may_cover = witness.found.is_known() && begin_in_one_build(theirs, ours);
+            let may_cover = entry.found.is_known() && begin_in_one_build(theirs, ours);
             (!is_cause_known || may_cover).then_some((theirs, ours))
         })
     }
@@ -81,7 +91,7 @@ impl<'a> Pair<'a> {
 
 fn by_commit(pair: &Pair<'_>) -> Ruling {
     let Some(culprit) = &pair.candidate.culprit else { return Ruling::Unknown };
-    match pair.witnesses.iter().find_map(|it| culprit.is_same_cause(it.culprit.as_ref()?)) {
+    match pair.reduced.iter().find_map(|it| culprit.is_same_cause(it.culprit.as_ref()?)) {
         Some(true) => Ruling::Same(Link::Culprit),
         Some(false) => Ruling::Different,
         None => Ruling::Unknown,
@@ -110,15 +120,16 @@ fn grow_alike(one: &Signature, other: &Signature) -> Option<bool> {
 }
 
 fn by_shape(pair: &Pair<'_>) -> Ruling {
-    let is_equal = pair.witnesses.iter().any(|it| it.shape == pair.candidate.shape);
+    let is_equal = pair.reduced.iter().any(|it| it.shape == pair.candidate.shape);
     if is_equal { Ruling::Same(Link::Shape) } else { Ruling::Unknown }
 }
 
-/// A known defect that was folded has failed no night, so it must not hide a script that would.
-fn by_fold(pair: &Pair<'_>) -> Ruling {
-    let mut known = pair.witnesses.iter().filter(|it| it.found.is_known());
-    let is_folded = pair.is_cause_known() && known.all(|it| it.fold().is_some());
-    if is_folded && pair.candidate.promises_regression() {
+/// A known defect that was ranked last has failed no night, so it must not hide a script that
+/// would.
+fn by_doubt(pair: &Pair<'_>) -> Ruling {
+    let mut known = pair.reduced.iter().filter(|it| it.found.is_known());
+    let is_ranked_last = pair.is_cause_known() && known.all(|it| it.doubt().is_some());
+    if is_ranked_last && pair.candidate.promises_regression() {
         Ruling::Different
     } else {
         Ruling::Unknown
@@ -160,7 +171,7 @@ fn by_release(pair: &Pair<'_>) -> Ruling {
         let has_rewrite = signature.rewrites.sufficient && share_rewrite(key, signature);
         !has_rewrite && pair.diagnoses().all(|(one, other)| one.first_bad != other.first_bad)
     } else {
-        pair.witnesses.iter().filter_map(|it| it.signature()).any(|it| begin_apart(it, signature))
+        pair.reduced.iter().filter_map(|it| it.signature()).any(|it| begin_apart(it, signature))
     };
     if are_apart { Ruling::Different } else { Ruling::Unknown }
 }

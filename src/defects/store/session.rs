@@ -292,7 +292,7 @@ impl Examine for Session {
     fn evidence(&self, script: &Script, confirmed: &Confirmed) -> Evidence {
         Evidence::Inputs(Box::new(Inputs {
             for_target: as_read(script, &self.target),
-            for_reference: self.references.named(&confirmed.reference).instance(script),
+            for_reference: self.references.named(&confirmed.reference).printed(script),
             machine: self.setting.machine.clone(),
         }))
     }

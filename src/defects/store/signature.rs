@@ -16,7 +16,7 @@ use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::theory::Theory;
-use crate::defects::reports::{Diagnosis, Fold, Onset};
+use crate::defects::reports::{Diagnosis, Doubt, Onset};
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::Script;
 
@@ -52,10 +52,10 @@ pub(crate) struct Signature {
     /// `None` unless the reference is another release, and answers the script.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) diagnosis: Option<Diagnosis>,
-    /// Why a defect with this script is folded away: by its confirmation, or until then by its
+    /// Why a defect with this script is ranked last: by its confirmation, or until then by its
     /// diagnosis.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) fold: Option<Fold>,
+    #[serde(rename = "fold", skip_serializing_if = "Option::is_none")]
+    pub(crate) doubt: Option<Doubt>,
     /// Whether the script needs a wide multiplication or division.
     pub(crate) known_limit: bool,
     /// The template of a script that is slow by its size. The script of the form is then only its
@@ -148,14 +148,14 @@ impl Signature {
         Signature {
             symptom: Symptom::Growth,
             support: Support::of(&example),
-            fold: growing.function.is_sat_search().then_some(Fold::Search),
+            doubt: growing.function.is_sat_search().then_some(Doubt::Search),
             known_limit: false,
             growing: Some(Box::new(growing)),
             ..Signature::of(&example)
         }
     }
 
-    /// The signature of the cause that this witness stands for.
+    /// The signature of the cause that this reduced script stands for.
     pub(crate) fn key(&self) -> Self {
         let operators = self.naming_operators().iter().map(|it| operator_of_rewrite(it).to_owned());
         Signature { operators: operators.collect(), ..self.clone() }
@@ -198,12 +198,12 @@ impl Signature {
     }
 
     pub(super) fn set_diagnosis(&mut self, diagnosis: Diagnosis) {
-        self.fold = Fold::of(self.support, diagnosis.robustness, diagnosis.answer);
+        self.doubt = Doubt::of(self.support, diagnosis.robustness, diagnosis.answer);
         self.diagnosis = Some(diagnosis);
     }
 
-    /// Whether a search will likely find a better witness: this one has many operators, or needs
-    /// more than its missing rewrite.
+    /// Whether a search will likely find a better reduced script: this one has many operators, or
+    /// needs more than its missing rewrite.
     pub(super) fn is_vague(&self) -> bool {
         let is_exact = self.known_limit
             || self.growing.is_some()

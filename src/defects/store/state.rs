@@ -8,7 +8,7 @@ use super::candidates::Folder;
 use super::entry::Entry;
 use super::event::{Dismissal, Event, Fact, Found, Setting};
 use super::grouping::{Cause, Grouping};
-use super::placing::Placing;
+use super::probable_causes::ProbableCauses;
 use super::signature::Signature;
 use super::steps::Step;
 use crate::defects::known::Pattern;
@@ -17,7 +17,7 @@ use msf_support::storage::json_lines::{self, Unsaved};
 use msf_support::storage::{RecordError, names};
 
 /// A search stops probing for a defect that it has met so often, and for a cause without a good
-/// witness after three times that.
+/// reduced script after three times that.
 const OFTEN: usize = 4;
 
 /// The candidates of one run or triage, and their causes.
@@ -32,7 +32,7 @@ pub(crate) struct Store {
     spent_on_templates: Vec<Expense>,
     pub(super) grouping: Grouping,
     unreduced: OnceLock<Grouping>,
-    pub(super) placing: Placing,
+    pub(super) probable_causes: ProbableCauses,
     /// The bytes of whole lines in the file; 0 until a new store is saved.
     saved: u64,
     unsaved: Unsaved,
@@ -48,8 +48,8 @@ pub(crate) struct Store {
     pub(super) fixed_entries: usize,
     /// The highest number that a folder has had.
     pub(super) last_folder: u32,
-    /// The individuals of a run that it has.
-    pub(super) individuals: BTreeSet<(u32, String)>,
+    /// The numbers and classes of the scripts that it has from a run.
+    pub(super) bred: BTreeSet<(u32, String)>,
 }
 
 impl Store {
@@ -67,7 +67,7 @@ impl Store {
             spent_on_templates: Vec::new(),
             grouping: Grouping::default(),
             unreduced: OnceLock::new(),
-            placing: Placing::default(),
+            probable_causes: ProbableCauses::default(),
             saved: 0,
             changed: Vec::new(),
             done: BTreeSet::new(),
@@ -75,7 +75,7 @@ impl Store {
             attribution_seconds: 0.0,
             fixed_entries: 0,
             last_folder: 0,
-            individuals: BTreeSet::new(),
+            bred: BTreeSet::new(),
         }
     }
 
@@ -120,7 +120,7 @@ impl Store {
             Event::Setting(setting) => self.setting = *setting,
             Event::Candidate(number, candidate) => self.insert_candidate(number, *candidate),
             Event::Found(found) => {
-                self.individuals.extend(found.individual.clone());
+                self.bred.extend(found.bred_as.clone());
                 self.entries.push(Entry::of(*found));
             }
             Event::Fact(id, fact) => {
@@ -179,12 +179,12 @@ impl Store {
         }
     }
 
-    /// Brings the causes and places up to date, and gives each newly confirmed cause the next
-    /// number.
+    /// Brings the causes and probable causes up to date, and gives each newly confirmed cause the
+    /// next number.
     pub(crate) fn group(&mut self) {
         let changed = std::mem::take(&mut self.changed);
         self.grouping.update(&self.entries, &changed);
-        self.placing.update(&mut self.entries, &changed, &self.grouping);
+        self.probable_causes.update(&mut self.entries, &changed, &self.grouping);
         if !changed.is_empty() {
             self.unreduced.take();
         }
@@ -258,26 +258,26 @@ impl Store {
         self.causes().filter(|cause| self.entries[cause.best].is_confirmed())
     }
 
-    /// For each new cause that is not refuted, the individual that showed it first.
-    pub(crate) fn first_individuals(&self) -> impl Iterator<Item = u32> {
+    /// For each new cause that is not refuted, the number of the script that showed it first.
+    pub(crate) fn first_script_ids(&self) -> impl Iterator<Item = u32> {
         let standing = self.causes().filter(|it| !self.entries[it.best].is_refuted());
         let promising =
-            self.unreduced().causes.iter().filter(|it| self.expected_fold(it.best).is_none());
+            self.unreduced().causes.iter().filter(|it| self.expected_doubt(it.best).is_none());
 
         standing.chain(promising).filter_map(|cause| {
             cause
                 .members()
-                .filter_map(|(id, _)| Some(self.entries[id].found.individual.as_ref()?.0))
+                .filter_map(|(id, _)| Some(self.entries[id].found.bred_as.as_ref()?.0))
                 .min()
         })
     }
 
-    /// For each defect, the individuals of its confirmed witnesses.
-    pub(crate) fn confirmed_individuals(&self) -> Vec<Vec<u32>> {
-        let individual = |id| Some(self.entries[self.whole(id)].found.individual.as_ref()?.0);
+    /// For each defect, the numbers in the run of its confirmed reduced scripts.
+    pub(crate) fn confirmed_script_ids(&self) -> Vec<Vec<u32>> {
+        let script_id = |id| Some(self.entries[self.whole(id)].found.bred_as.as_ref()?.0);
         let of = |cause: &Cause| {
             let ids = cause.members().map(|(id, _)| id);
-            ids.filter(|&id| self.entries[id].is_confirmed()).filter_map(individual).collect()
+            ids.filter(|&id| self.entries[id].is_confirmed()).filter_map(script_id).collect()
         };
         self.defects().map(of).collect()
     }
@@ -298,7 +298,7 @@ impl Store {
         self.grouping.cause_of(id).or_else(|| self.unreduced().cause_of(id))
     }
 
-    /// The candidates whose evidence fits no witness.
+    /// The candidates whose evidence fits no reduced script.
     pub(super) fn without_cause(&self) -> impl Iterator<Item = usize> {
         (0..self.entries.len()).filter(|&id| {
             let entry = &self.entries[id];
@@ -307,7 +307,7 @@ impl Store {
     }
 
     pub(super) fn is_of_search(&self, id: usize) -> bool {
-        self.entries[self.whole(id)].found.place.is_some()
+        self.entries[self.whole(id)].found.clues.is_some()
     }
 
     /// The causes that the search has met in scripts of a fixed size, reduced or not, each with its
@@ -327,7 +327,7 @@ impl Store {
         };
         let is_settled = move |(cause, probable): &(&Cause, Vec<usize>)| {
             // An unreduced script has operators that its cause does not need.
-            let has_key = self.entries[cause.best].is_witness()
+            let has_key = self.entries[cause.best].counts_as_reduced()
                 || cause.key.iter().any(|key| !key.rewrites.is_empty());
             let is_frequent = cause.members().count() + probable.len() >= often(cause);
             cause.known.is_some() || (has_key && is_frequent)

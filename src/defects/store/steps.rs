@@ -5,15 +5,15 @@ use crate::defects::reports::expenses::Purpose;
 /// What can be done with a candidate. A plan lists the steps that may begin, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Step {
-    /// Gathers the evidence by which a candidate without a place is grouped. Most need no further
-    /// step.
+    /// Gathers the evidence by which a candidate without a probable cause is grouped. Most need no
+    /// further step.
     Attribute,
-    /// Does the same for a candidate with a provisional place, which may hide a further cause.
-    Check(Doubt),
+    /// Does the same for a candidate with a probable cause, which may hide a further cause.
+    Check(Uncertainty),
     /// Finds the assertions and operators that a diagnosed or known script needs.
     Narrow,
     Reduce(Occasion),
-    /// Confirms a cause by one witness.
+    /// Confirms a cause by one reduced script.
     Confirm,
     /// Extends a confirmation to three runs and ten seeds.
     Repeat,
@@ -25,9 +25,9 @@ pub(crate) enum Step {
     Explain,
 }
 
-/// How doubtful a provisional place is.
+/// How uncertain a probable cause is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Doubt {
+pub(crate) enum Uncertainty {
     /// Few scripts of its cause are examined.
     High,
     Low,
@@ -40,15 +40,15 @@ pub(crate) enum Occasion {
     New,
     /// It has none of the causes, but a search will likely find a simpler script like it.
     Vague,
-    /// It has none of the causes, but it is a search's and its defect would be folded.
-    Folded,
-    /// Its attribution is doubtful, or it promises a more exact witness.
+    /// It has none of the causes, but it is a search's and its defect would be ranked last.
+    RankedLast,
+    /// Its attribution is doubtful, or it promises a more exact reduced script.
     Doubtful,
     /// Its diagnosis promises its defect a higher rank.
     Promising,
     /// It is reported, and its reduction was paused or ended early.
     Unfinished,
-    /// All witnesses of its cause are refuted, or those like it were reduced to other causes.
+    /// All reduced scripts of its cause are refuted, or those like it were reduced to other causes.
     Retry,
     /// A report shows it as a further example.
     Example,

@@ -165,7 +165,7 @@ impl Store {
                 let [before, after] =
                     [&entry.found.script.0, entry.script()].map(|it| self.setting().text(it).len());
                 let which =
-                    if cause.witnesses.len() == 1 { "a new cause" } else { "an earlier cause" };
+                    if cause.reduced.len() == 1 { "a new cause" } else { "an earlier cause" };
                 let size = if entry.growing().is_some() { "a template of " } else { "" };
                 Some(format!("reduced from {before} to {size}{after} bytes, {which}{key}"))
             }

@@ -20,7 +20,7 @@ mod changes;
 mod diagnoses;
 pub(super) mod examiner;
 mod folders;
-mod places;
+mod probable_causes;
 mod rewrites;
 mod unreduced;
 
@@ -61,7 +61,7 @@ pub(super) fn empty(folder: &Path) -> Store {
     )
 }
 
-fn witness(store: &mut Store, atom: &str, change: impl FnOnce(&mut Reduced)) -> usize {
+fn add_reduced_with(store: &mut Store, atom: &str, change: impl FnOnce(&mut Reduced)) -> usize {
     let id = store.add(Found {
         name: atom.into(),
         text: atom.into(),
@@ -92,7 +92,7 @@ fn confirm(store: &mut Store, id: usize) {
 fn of(atoms: &[&str]) -> Store {
     let mut store = empty(Path::new(""));
     for atom in atoms {
-        let id = witness(&mut store, atom, |_| {});
+        let id = add_reduced_with(&mut store, atom, |_| {});
         confirm(&mut store, id);
     }
     store
@@ -110,7 +110,7 @@ fn groups(store: &Store) -> Vec<Vec<usize>> {
 
 proptest! {
     #[test]
-    fn in_any_order_each_witness_has_one_cause_and_a_vague_one_joins_no_two(
+    fn in_any_order_each_reduced_script_has_one_cause_and_a_vague_one_joins_no_two(
         atoms in Just(ATOMS).prop_shuffle(),
     ) {
         let store = of(&atoms);
@@ -161,7 +161,7 @@ fn a_known_limit_keeps_its_number_and_comes_last() {
 }
 
 #[test]
-fn a_witness_whose_literal_shrinks_is_confirmed_again() {
+fn a_reduced_script_whose_literal_shrinks_is_confirmed_again() {
     let long = AT.replace('x', "xyz");
     let mut store = of(&[&long]);
     for (atom, is_old) in [(&long[..], false), (AT, true)] {
@@ -178,15 +178,15 @@ fn a_missing_rewrite_decides_before_the_operators() {
             it.form.signature.as_mut().expect("one").rewrites.operators.extend([name.into()]);
         }
     };
-    witness(&mut store, NUMBER, lacking("str.from_int"));
-    witness(&mut store, "(str.< a (str.from_int n))", |_| {});
+    add_reduced_with(&mut store, NUMBER, lacking("str.from_int"));
+    add_reduced_with(&mut store, "(str.< a (str.from_int n))", |_| {});
     assert_eq!(
         groups(&store),
         [[0, 1]],
         "the only missing rewrite explains all that needs its operator"
     );
-    witness(&mut store, BOTH, lacking("str.at"));
-    witness(&mut store, AT, lacking("str.at"));
+    add_reduced_with(&mut store, BOTH, lacking("str.at"));
+    add_reduced_with(&mut store, AT, lacking("str.at"));
     assert_eq!(groups(&store), [vec![0], vec![1], vec![2, 3]]);
 }
 
@@ -194,7 +194,7 @@ fn a_missing_rewrite_decides_before_the_operators() {
 fn between_releases_scripts_without_a_diagnosis_must_need_the_same() {
     let mut store = empty(Path::new(""));
     let mut add = |atom, change: &dyn Fn(&mut Signature)| {
-        witness(&mut store, atom, |it| {
+        add_reduced_with(&mut store, atom, |it| {
             it.stacks = [("split".into(), 60)].into();
             let signature = it.form.signature.as_mut().expect("one");
             signature.pairing = Pairing::Releases;
@@ -221,7 +221,7 @@ fn scripts_that_turn_slow_at_different_releases_have_different_causes() {
         (BOTH, "4.12", "4.13", [None, None]),
         ("(str.prefixof (str.at a n) a)", "4.12", "4.13", [None, Some("4.8")]),
     ] {
-        witness(&mut store, atom, |it| {
+        add_reduced_with(&mut store, atom, |it| {
             let [good, bad] = [good, bad].map(|version| version.parse().expect("a version"));
             let [also_good, also_bad] =
                 earlier.map(|it| it.iter().map(|it| it.parse().expect("a version")).collect());
@@ -236,7 +236,7 @@ fn scripts_that_turn_slow_at_different_releases_have_different_causes() {
 #[test]
 fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
     let mut store = empty(Path::new(""));
-    witness(&mut store, NUMBER, |it| {
+    add_reduced_with(&mut store, NUMBER, |it| {
         it.form.signature.as_mut().expect("one").rewrites.operators.extend(["str.from_int".into()]);
     });
     let part = store.add(Found { part_of: Some(0), ..store.entries[0].found.clone() });
@@ -246,11 +246,11 @@ fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
 }
 
 #[test]
-fn witnesses_with_one_shared_operator_are_joined_only_by_their_stacks() {
+fn reduced_scripts_with_one_shared_operator_are_joined_only_by_their_stacks() {
     for (function, causes) in [("split", 1), ("pivot", 2)] {
         let mut store = empty(Path::new(""));
-        witness(&mut store, BOTH, |it| it.stacks = [("split".into(), 60)].into());
-        witness(&mut store, "(str.< a (str.from_int n))", |it| {
+        add_reduced_with(&mut store, BOTH, |it| it.stacks = [("split".into(), 60)].into());
+        add_reduced_with(&mut store, "(str.< a (str.from_int n))", |it| {
             it.stacks = [(function.into(), 50)].into();
         });
         assert_eq!(groups(&store).len(), causes);
@@ -274,7 +274,7 @@ fn known_causes_are_not_reported_and_stay_known_the_next_night() {
 #[test]
 fn an_unconfirmed_cause_is_either_known_or_left_to_confirm() {
     let mut first = of(&[AT]);
-    witness(&mut first, NUMBER, |_| {});
+    add_reduced_with(&mut first, NUMBER, |_| {});
     assert_eq!(import::unconfirmed(&first), [script(NUMBER)]);
     for (scope, new) in [(import::Scope::Unrefuted, 0), (import::Scope::Confirmed, 1)] {
         let mut second = of(&[AT, NUMBER]);
@@ -321,7 +321,7 @@ fn a_smaller_script_that_is_no_regression_does_not_replace_one_that_is() {
 fn a_store_that_is_cut_anywhere_opens_and_goes_on_and_damage_names_its_line() {
     let folder = tempfile::tempdir().expect("a folder");
     let (mut store, file) = (empty(folder.path()), folder.path().join("defects.jsonl"));
-    let id = witness(&mut store, AT, |_| {});
+    let id = add_reduced_with(&mut store, AT, |_| {});
     store.save().expect("writable");
     confirm(&mut store, id);
     store.save().expect("writable");
@@ -334,7 +334,7 @@ fn a_store_that_is_cut_anywhere_opens_and_goes_on_and_damage_names_its_line() {
     for length in (0..whole.len()).step_by(37) {
         fs::write(&file, &whole.as_bytes()[..length]).expect("writable");
         let mut cut = read().expect("sound").unwrap_or_else(|| empty(folder.path()));
-        witness(&mut cut, NUMBER, |_| {});
+        add_reduced_with(&mut cut, NUMBER, |_| {});
         cut.save().expect("writable");
         assert_eq!(groups(&read().expect("sound").expect("there")), groups(&cut));
     }

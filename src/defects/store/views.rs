@@ -8,7 +8,7 @@ mod list;
 mod run;
 
 pub(crate) use crate::defects::reports::List;
-pub(crate) use candidate::{count_placed, count_unreduced, count_with_cause};
+pub(crate) use candidate::{count_probable, count_unreduced, count_with_cause};
 pub(crate) use files::{OF_ALL_DEFECTS, causes_in, pages, withdrawn_in, write_triage};
 
 pub(crate) use run::{RunFolders, Tally};
@@ -24,10 +24,10 @@ pub(crate) const CLUSTERS: &str = "clusters";
 pub(crate) const REPORT: &str = "report.md";
 pub(crate) const REPORT_JSON: &str = "report.json";
 pub(crate) const ISSUE: &str = "issue.md";
-pub(crate) const WITNESSES: &str = "witnesses";
+pub(crate) const EXAMPLES: &str = "witnesses";
 /// A varied sample of the scripts that probably have the defect's cause.
 pub(crate) const PROBABLE: &str = "probable";
-pub(crate) const INSTANCE: &str = "instance.smt2";
+pub(crate) const SCRIPT: &str = "instance.smt2";
 /// In the folders of a run only.
 pub(crate) const RECORD: &str = "defect.json";
 pub(crate) const RUNS: &str = "runs.csv";

@@ -7,7 +7,7 @@ use super::run::Covering;
 use super::{CoverageSettings, Coverages};
 use crate::defects::hunt::choices::StrategyName;
 use crate::experiments::compute::COVERAGE;
-use crate::experiments::kind::{Estimate, Kind};
+use crate::experiments::kind::{Estimate, ExperimentKind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::TaskRun;
@@ -19,7 +19,7 @@ use crate::fuzzing::config::absolute;
 /// Seeds of TypeFuzz's coverage experiment.
 const PAPER_SAMPLE: usize = 100;
 
-impl Kind for Coverages {
+impl ExperimentKind for Coverages {
     fn name(&self) -> &'static str {
         COVERAGE
     }
@@ -36,7 +36,7 @@ impl Kind for Coverages {
         self.check(&plan.arms)
     }
 
-    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
+    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn ExperimentKind>> {
         adjustments.only(&["--instrumented", "--seeds", "--limit"], COVERAGE)?;
         let solver = adjustments.instrumented.as_deref().map(str::parse).transpose()?;
         let seeds = adjustments

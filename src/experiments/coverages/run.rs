@@ -10,7 +10,7 @@ use sha2::{Digest, Sha256};
 use crate::defects::hunt::chains::Chains;
 use crate::defects::hunt::parameters::MutantParameters;
 use crate::defects::hunt::seeds::Unusable;
-use crate::defects::hunt::source::{INSTANCES_A_ROUND, Source, Storm, StormSettings};
+use crate::defects::hunt::source::{SCRIPTS_A_ROUND, Source, Storm, StormSettings};
 use crate::experiments::task::Jobs;
 use crate::experiments::{Arm, CoverageConfig, CoverageRun, Coverages, Measured, Progress};
 use msf_smt::operator::storm::Bounds;
@@ -142,7 +142,7 @@ impl Covering<'_> {
                 let settings = StormSettings {
                     bounds: Bounds::default(),
                     incremental: 0.0,
-                    instances: Some(u32::MAX),
+                    scripts: Some(u32::MAX),
                     seed: stream,
                 };
                 isolated(|| cases(&Storm::new(&alone, settings), rounds(part, config.mutants)))
@@ -173,10 +173,10 @@ fn cases(source: &dyn Source, rounds: Range<u32>) -> Result<Vec<Script>, Unusabl
     Ok(scripts)
 }
 
-/// The rounds of STORM that make the part of a seed's instances with this number, from 1, of so
+/// The rounds of STORM that make the part of a seed's scripts with this number, from 1, of so
 /// many each. Parts share no round.
-fn rounds(part: u32, instances: u32) -> Range<u32> {
-    let each = instances.div_ceil(INSTANCES_A_ROUND);
+fn rounds(part: u32, scripts: u32) -> Range<u32> {
+    let each = scripts.div_ceil(SCRIPTS_A_ROUND);
     (part.saturating_sub(1)).saturating_mul(each)..part.saturating_mul(each)
 }
 

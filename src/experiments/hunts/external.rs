@@ -47,11 +47,11 @@ impl<'a> Reducer<'a> {
         Ok(Reducer { program, arguments })
     }
 
-    /// Has it reduce the file `instance`, and records in `run` what came of it. `false` after an
+    /// Has it reduce `script_file`, and records in `run` what came of it. `false` after an
     /// interrupt, which leaves no record.
     pub(super) fn reduce(
         &self,
-        instance: &Path,
+        script_file: &Path,
         run: &HuntRun,
         shown: &Shown,
         provers: &Provers,
@@ -60,17 +60,17 @@ impl<'a> Reducer<'a> {
         let test = shown.test(&std::env::current_exe().context("cannot find this program")?);
         let meter = Meter::default();
         let asked = shown.asked(provers, &meter);
-        Reduction { run, instance, test, asked, allowance: shown.allowance }.by(self, interrupt)
+        Reduction { run, script_file, test, asked, allowance: shown.allowance }.by(self, interrupt)
     }
 }
 
-/// An instance that another reducer is to make smaller.
+/// A script that another reducer is to make smaller.
 #[derive(Debug)]
 struct Reduction<'a> {
     /// Where it is recorded.
     run: &'a HuntRun,
-    /// The file of the instance.
-    instance: &'a Path,
+    /// The file of the script.
+    script_file: &'a Path,
     /// What TEST is.
     test: String,
     /// Who tells us what TEST tells the reducer.
@@ -91,11 +91,11 @@ impl Reduction<'_> {
         let mode = Permissions::from_mode(0o755);
         fs::set_permissions(&test, mode)
             .map_err(|source| NotWritten { path: test.clone(), source })?;
-        let text = fs::read_to_string(self.instance)
-            .with_context(|| format!("cannot read {}", self.instance.display()))?;
+        let text = fs::read_to_string(self.script_file)
+            .with_context(|| format!("cannot read {}", self.script_file.display()))?;
         // A copy, which it may change, and a place for what it leaves when it is killed.
         let scratch = Scratch::on_disk()?;
-        let (input, temporary) = (scratch.path().join(names::INSTANCE), scratch.path().join("tmp"));
+        let (input, temporary) = (scratch.path().join(names::SCRIPT), scratch.path().join("tmp"));
         fs::write(&input, &text).map_err(|source| NotWritten { path: input.clone(), source })?;
         fs::create_dir(&temporary)
             .map_err(|source| NotWritten { path: temporary.clone(), source })?;
@@ -170,7 +170,7 @@ mod tests {
     use crate::defects::oracle::OracleError;
     use crate::defects::oracle::prover::{Prover, Question, Reply};
     use msf_smt::smtlib::dialect::Dialect;
-    use msf_solvers::evaluate::individual::Timed;
+    use msf_solvers::evaluate::evaluation::Timed;
     use msf_solvers::solver::answer::Answer;
 
     /// What a solver does that is asked.
@@ -216,19 +216,19 @@ mod tests {
         }
     }
 
-    const INSTANCE: &str = "(assert true)\n(assert true)\n(check-sat)\n";
+    const SCRIPT: &str = "(assert true)\n(assert true)\n(check-sat)\n";
     /// A reducer that knows what comes out.
     const KNOWS: &str = "echo '(check-sat)' >\"$2\"; echo hm >&2; exit 3";
 
-    /// What comes of a reducer that is a shell script, of an instance in `root`, and what is
+    /// What comes of a reducer that is a shell script, of a script in `root`, and what is
     /// recorded.
     fn reduced(
         root: &Path,
         reducer: &str,
         right: &Fake,
     ) -> (anyhow::Result<bool>, Option<External>) {
-        let (run, instance) = (HuntRun::new(root), root.join("instance.smt2"));
-        fs::write(&instance, INSTANCE).unwrap();
+        let (run, script_file) = (HuntRun::new(root), root.join("instance.smt2"));
+        fs::write(&script_file, SCRIPT).unwrap();
         let (meter, limit) = (Meter::default(), Duration::from_secs(1));
         let asked = Asked::wrong_unsat(&Fake::Says(Answer::Unsat), right, limit, &meter);
         let test = "#!/bin/sh\nexit 0\n".to_owned();
@@ -236,15 +236,15 @@ mod tests {
         let reducer = Reducer { program: "/bin/sh".into(), arguments: &arguments };
         let ended = Reduction {
             run: &run,
-            instance: &instance,
+            script_file: &script_file,
             test,
             asked,
             allowance: limit.mul_f64(300.0),
         }
         .by(&reducer, &Interrupt::new());
         assert_eq!(
-            fs::read_to_string(&instance).unwrap(),
-            INSTANCE,
+            fs::read_to_string(&script_file).unwrap(),
+            SCRIPT,
             "the record of the hunt is as it was"
         );
         (ended, run.external_outcome().unwrap())
@@ -286,7 +286,7 @@ mod tests {
     #[test]
     fn a_reducer_may_change_its_input_and_leave_temporary_files_which_go_away() {
         let root = tempfile::tempdir().unwrap();
-        // `reduced` looks at the instance.
+        // `reduced` looks at the script.
         let reducer = "echo '(check-sat)' >\"$1\"; cp \"$1\" \"$2\"; touch \"$TMPDIR/left\" && \
                        echo \"$TMPDIR\" >&2";
         let (ended, record) = reduced(root.path(), reducer, &Fake::Says(Answer::Sat));

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::{Defect, HuntSettings, Hunts};
 use crate::defects::hunt::kept::MOST_LIMITS;
 use crate::experiments::compute::HUNTS;
-use crate::experiments::kind::{Estimate, Kind};
+use crate::experiments::kind::{Estimate, ExperimentKind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::Tables;
 use crate::experiments::task::TaskRun;
@@ -14,7 +14,7 @@ use crate::experiments::{
     Adjustments, ExperimentError, ExperimentFolder, HuntRun, Plan, Spec, Task, TaskState,
 };
 
-impl Kind for Hunts {
+impl ExperimentKind for Hunts {
     fn name(&self) -> &'static str {
         HUNTS
     }
@@ -36,7 +36,7 @@ impl Kind for Hunts {
         self.check(&plan.arms)
     }
 
-    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
+    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn ExperimentKind>> {
         adjustments.only(&["--limit"], HUNTS)?;
         let given = HuntSettings { limit: adjustments.limit, ..HuntSettings::default() };
         Ok(Arc::new(Hunts {
@@ -69,11 +69,11 @@ impl Kind for Hunts {
     ) -> Result<Estimate, ExperimentError> {
         let config = self.config_of(task.arm)?;
         let limit = config.limit.as_secs_f64();
-        // Guesses: most instances are decided in a tenth of the limit, and a reducer after the hunt
+        // Guesses: most scripts are decided in a tenth of the limit, and a reducer after the hunt
         // takes all that it may.
         let measurement = config.reducer.map_or(0.0, |_| MOST_LIMITS * limit);
         Ok(Estimate {
-            search: Some(config.instances as f64 * limit / 10.0),
+            search: Some(config.scripts as f64 * limit / 10.0),
             measurement,
             triage: 0.0,
         })

@@ -1,4 +1,4 @@
-//! A strategy of ours on the instance of a hunt, judged by the test that reducers of others get.
+//! A strategy of ours on the script of a hunt, judged by the test that reducers of others get.
 
 use std::fs;
 use std::path::Path;
@@ -12,16 +12,16 @@ use crate::defects::reduce::property::Meter;
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::{Ended, Plan, reduce as reduced};
 use crate::experiments::{External, HuntRun};
-use crate::fuzzing::campaign::own_cpu_seconds;
+use crate::fuzzing::run::own_cpu_seconds;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::failure::NotWritten;
 use msf_support::storage::write_atomically;
 
-/// Reduces the file `instance`, and records in `run` what came of it. `false` after an interrupt,
+/// Reduces `script_file`, and records in `run` what came of it. `false` after an interrupt,
 /// which leaves no record.
 pub(super) fn reduce(
     strategy: Strategy,
-    instance: &Path,
+    script_file: &Path,
     run: &HuntRun,
     shown: &Shown,
     provers: &Provers,
@@ -32,7 +32,7 @@ pub(super) fn reduce(
     let folder = run.external();
     fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
     let Some(record) =
-        recorded(strategy, instance, &folder, &asked, &meter, shown.allowance, interrupt)?
+        recorded(strategy, script_file, &folder, &asked, &meter, shown.allowance, interrupt)?
     else {
         return Ok(false);
     };
@@ -43,16 +43,16 @@ pub(super) fn reduce(
 /// Writes what the strategy leaves to `folder`, and gives the record; `None` after an interrupt.
 fn recorded(
     strategy: Strategy,
-    instance: &Path,
+    script_file: &Path,
     folder: &Path,
     asked: &Asked<'_>,
     meter: &Meter,
     allowance: Duration,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Option<External>> {
-    let script = read(instance, asked.dialect)?;
-    let bytes = fs::metadata(instance)
-        .with_context(|| format!("cannot read {}", instance.display()))?
+    let script = read(script_file, asked.dialect)?;
+    let bytes = fs::metadata(script_file)
+        .with_context(|| format!("cannot read {}", script_file.display()))?
         .len();
     let pool = msf_support::threads::thread_pool(1)?;
     let before = own_cpu_seconds();
@@ -88,7 +88,7 @@ mod tests {
     use crate::defects::oracle::scripted::Scripted;
     use msf_solvers::solver::answer::Answer;
 
-    const INSTANCE: &str = "(declare-fun x () (_ BitVec 4))\n(assert (bvult (bvnot x) #x3))\n\
+    const SCRIPT: &str = "(declare-fun x () (_ BitVec 4))\n(assert (bvult (bvnot x) #x3))\n\
                             (assert (= (bvmul x x) #x4))\n(check-sat)\n";
     /// Is wrong about products.
     const WRONG: Scripted =
@@ -104,13 +104,13 @@ mod tests {
         interrupt: &Interrupt,
     ) -> (Option<External>, Option<String>) {
         let folder = tempfile::tempdir().unwrap();
-        let instance = folder.path().join("instance.smt2");
-        fs::write(&instance, INSTANCE).unwrap();
+        let script_file = folder.path().join("instance.smt2");
+        fs::write(&script_file, SCRIPT).unwrap();
         let (meter, limit) = (Meter::default(), Duration::from_secs(1));
         let asked = Asked::wrong_unsat(wrong, &RIGHT, limit, &meter);
         let record = recorded(
             Strategy::DeltaSmt,
-            &instance,
+            &script_file,
             folder.path(),
             &asked,
             &meter,

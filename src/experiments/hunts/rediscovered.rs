@@ -1,5 +1,5 @@
 //! Whether a hunt found the defect that is known: the version that has it mended says `sat` to one
-//! of the instances (STORM's RQ2).
+//! of the scripts (STORM's RQ2).
 
 use std::time::Duration;
 
@@ -14,16 +14,16 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::provision::{Cache, known_profiles};
 
-/// The least CPU time that the fixed version has for an instance. A hunt's limit is too short: a
+/// The least CPU time that the fixed version has for a script. A hunt's limit is too short: a
 /// wrong `unsat` often comes from a shortcut that the fixed version no longer takes, and its
 /// timeout would count as another defect.
 const LEAST_LIMIT: Duration = Duration::from_secs(30);
 
-/// Asks the version without the defect about each instance of a hunt that shows a defect of its
+/// Asks the version without the defect about each script of a hunt that shows a defect of its
 /// kind, and records what it says. An interrupt leaves no record.
 ///
 /// # Errors
-/// A solver that cannot be got or run, an instance that cannot be read, a record that cannot be
+/// A solver that cannot be got or run, a script that cannot be read, a record that cannot be
 /// written.
 pub(super) fn ask(
     defect: &Defect,
@@ -35,7 +35,7 @@ pub(super) fn ask(
 ) -> anyhow::Result<()> {
     let spec = defect.fixed.as_ref().context("the defect is fixed in no version")?;
     let profiles = known_profiles(jobs.profiles(), &Cache::locate()?)?;
-    // The instance is written as the solver with the defect reads it.
+    // The script is written as the solver with the defect reads it.
     let dialect = profiles.get(&defect.solver)?.0.dialect;
     let fixed = InstalledProver::new(jobs.solver(spec)?);
     let limit = limit.max(LEAST_LIMIT);
@@ -43,10 +43,10 @@ pub(super) fn ask(
     for found in
         outcome.defects.iter().filter(|found| found.found_as.unwrap_or(found.kind) == defect.kind)
     {
-        let script = read(&found.folder(&run.hunt()).join(names::INSTANCE), dialect)?;
+        let script = read(&found.folder(&run.hunt()).join(names::SCRIPT), dialect)?;
         let question = Question::new(&script, limit);
         let timed = fixed.ask(&question, interrupt)?.timed;
-        rediscovery.instances += 1;
+        rediscovery.scripts += 1;
         rediscovery.sat += u64::from(timed.answer == Answer::Sat);
         rediscovery.cpu_seconds += timed.cpu_seconds;
     }

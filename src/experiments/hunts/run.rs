@@ -18,7 +18,7 @@ use msf_support::failure::NotWritten;
 use msf_support::storage::RunDirectory;
 use msf_support::storage::file::remove_folder;
 
-/// What makes the instance small after the hunt.
+/// What makes the script small after the hunt.
 #[derive(Debug)]
 enum AfterHunt<'a> {
     Ours(Strategy),
@@ -33,11 +33,11 @@ impl<'a> AfterHunt<'a> {
         })
     }
 
-    /// Has the file `instance` reduced, and records in `run` what came of it. `false` after an
+    /// Has `script_file` reduced, and records in `run` what came of it. `false` after an
     /// interrupt, which leaves no record.
     fn reduce(
         &self,
-        instance: &Path,
+        script_file: &Path,
         run: &HuntRun,
         shown: &Shown,
         task: &TaskRun<'_>,
@@ -46,10 +46,10 @@ impl<'a> AfterHunt<'a> {
         let provers = shown.provers(task.jobs)?;
         match self {
             AfterHunt::Ours(strategy) => {
-                ours::reduce(*strategy, instance, run, shown, &provers, task.interrupt)
+                ours::reduce(*strategy, script_file, run, shown, &provers, task.interrupt)
             }
             AfterHunt::Theirs(reducer) => {
-                reducer.reduce(instance, run, shown, &provers, task.interrupt)
+                reducer.reduce(script_file, run, shown, &provers, task.interrupt)
             }
         }
     }
@@ -88,9 +88,9 @@ pub(super) fn run(hunts: &Hunts, task: &TaskRun<'_>) -> anyhow::Result<()> {
         && run.external_outcome()?.is_none()
     {
         remove_folder(&run.external())?;
-        let instance = found.folder(&run.hunt()).join(names::INSTANCE);
-        let shown = Shown::of(defect, &instance, config.limit, task.jobs, task.interrupt)?;
-        if !reducer.reduce(&instance, &run, &shown, task)? {
+        let script_file = found.folder(&run.hunt()).join(names::SCRIPT);
+        let shown = Shown::of(defect, &script_file, config.limit, task.jobs, task.interrupt)?;
+        if !reducer.reduce(&script_file, &run, &shown, task)? {
             return Ok(());
         }
     }

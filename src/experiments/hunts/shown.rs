@@ -1,4 +1,4 @@
-//! What the instances of a defect show, and who is asked whether a script still shows it: a wrong
+//! What the scripts of a defect show, and who is asked whether a script still shows it: a wrong
 //! answer, by the word of solvers that are trusted, or a crash.
 
 use std::fs;
@@ -9,7 +9,7 @@ use anyhow::{Context, bail};
 
 use crate::defects::hunt::kept::MOST_LIMITS;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::property::{
@@ -62,12 +62,12 @@ pub(super) struct Provers {
 }
 
 impl Shown {
-    /// What instances of this defect show. Of a crash, the file `instance` says which, and how long
+    /// What scripts of this defect show. Of a crash, `script_file` says which, and how long
     /// a run may take: a few seconds more than the crash does. One that does not come again is
     /// shown by no script.
     pub(super) fn of(
         defect: &Defect,
-        instance: &Path,
+        script_file: &Path,
         limit: Duration,
         jobs: &dyn Jobs,
         interrupt: &Interrupt,
@@ -81,11 +81,11 @@ impl Shown {
             profiles: jobs.profiles().map(absolute),
             allowance: limit.mul_f64(MOST_LIMITS),
         };
-        if defect.kind == Kind::Crash {
+        if defect.kind == FindingKind::Crash {
             shown.right = Vec::new();
             let (prover, meter) =
                 (InstalledProver::new(jobs.solver(&defect.solver)?), Meter::default());
-            let script = read(instance, prover.dialect())?;
+            let script = read(script_file, prover.dialect())?;
             let solvers = (&prover as &dyn Prover, None);
             let kept = KeptAnswer::of(
                 &script,

@@ -24,7 +24,7 @@ fn a_grid_is_an_arm_for_each_pair_before_the_others() {
     );
     assert_eq!(names.len(), 12);
     let named = plan.named("both/e/002").unwrap();
-    assert_eq!((named.index, named.defect.unwrap().kind), (11, Kind::Crash));
+    assert_eq!((named.index, named.defect.unwrap().kind), (11, FindingKind::Crash));
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn an_arm_wins_over_the_scale_and_the_scale_over_the_experiment() {
         (grid.bounds, both.bounds),
         (Bounds { depth: 4, assertions: 16 }, Bounds { depth: 7, assertions: 64 })
     );
-    assert_eq!((grid.limit.as_secs(), both.limit.as_secs(), both.instances), (1, 2, 5));
+    assert_eq!((grid.limit.as_secs(), both.limit.as_secs(), both.scripts), (1, 2, 5));
     assert!(hunts.defects[0].seeds[0].is_absolute());
 }
 

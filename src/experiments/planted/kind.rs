@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::binary::Binary;
 use super::{Begun, Planted, names, refusal};
-use crate::experiments::kind::{Estimate, Kind};
+use crate::experiments::kind::{Estimate, ExperimentKind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::scored;
 use crate::experiments::tables::Tables;
@@ -15,7 +15,7 @@ use crate::experiments::{
 };
 use msf_support::storage::read_json;
 
-impl Kind for Planted {
+impl ExperimentKind for Planted {
     fn name(&self) -> &'static str {
         "planted causes"
     }
@@ -31,7 +31,7 @@ impl Kind for Planted {
         Ok(())
     }
 
-    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
+    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn ExperimentKind>> {
         adjustments.only(&["--target"], self.name())?;
         let solver = adjustments.target.as_ref().unwrap_or(&self.solver).clone();
         Ok(Arc::new(Planted { solver, ..self.clone() }))

@@ -8,7 +8,7 @@ use anyhow::Context;
 use super::binary::Binary;
 use super::score::{Label, Labelled};
 use super::{Plant, PlantSet};
-use crate::defects::store::views::INSTANCE;
+use crate::defects::store::views::SCRIPT;
 use crate::experiments::fuzz_process::Times;
 use crate::experiments::scored::{self, RUN, TIMES};
 use crate::experiments::task::TaskRun;
@@ -34,7 +34,7 @@ pub(super) fn of(
     let mut labels = Vec::new();
     for defect in scored::entries(&root.join(RUN).join(DEFECTS)) {
         let Some(best) =
-            [REDUCED, INSTANCE].map(|it| defect.join(it)).into_iter().find(|it| it.is_file())
+            [REDUCED, SCRIPT].map(|it| defect.join(it)).into_iter().find(|it| it.is_file())
         else {
             continue;
         };
@@ -43,16 +43,16 @@ pub(super) fn of(
         if label.is_empty() {
             label.extend(together(&script, &set.plants, &is_slow)?);
         }
-        let mut witnesses = Vec::new();
+        let mut examples = Vec::new();
         if set.plants.len() > 1 {
-            for file in scored::witnesses(&defect) {
-                witnesses.push(alone(&run.jobs.script(&file)?, &set.plants, &is_slow)?);
+            for file in scored::examples(&defect) {
+                examples.push(alone(&run.jobs.script(&file)?, &set.plants, &is_slow)?);
             }
         }
         let seen = times.iter().find(|(name, _)| defect.ends_with(name));
         let (_, &seconds) =
             seen.with_context(|| format!("{} has no {TIMES}: choose a new --out", set.name))?;
-        labels.push(Labelled { label, witnesses, seconds });
+        labels.push(Labelled { label, examples, seconds });
     }
     // It is not there if nothing was labelled.
     drop(fs::remove_file(&solver.executable));

@@ -15,8 +15,9 @@ pub(super) type Label = Vec<String>;
 pub(super) struct Labelled {
     /// Of its `reduced.smt2`.
     pub(super) label: Label,
-    /// The plants that alone keep each of its other witnesses slow.
-    pub(super) witnesses: Vec<Label>,
+    /// The plants that alone keep each of its other examples slow.
+    #[serde(rename = "witnesses")]
+    pub(super) examples: Vec<Label>,
     /// From the run's start until it was first confirmed.
     pub(super) seconds: f64,
 }
@@ -29,7 +30,7 @@ pub(super) struct Score {
     /// The seconds to each cause.
     causes: BTreeMap<String, f64>,
     single_plant_causes: usize,
-    /// Plants that explain a witness, but no reported script.
+    /// Plants that explain an example, but no reported script.
     lost: BTreeSet<String>,
 }
 
@@ -50,8 +51,8 @@ impl Score {
                     .or_insert(*seconds);
             }
         }
-        let witnesses = defects.iter().flat_map(|defect| &defect.witnesses);
-        let lost = witnesses.filter(|label| label.iter().all(|cause| !causes.contains_key(cause)));
+        let examples = defects.iter().flat_map(|defect| &defect.examples);
+        let lost = examples.filter(|label| label.iter().all(|cause| !causes.contains_key(cause)));
         Score {
             arm: arm.to_owned(),
             defects: defects.len(),
@@ -124,7 +125,7 @@ mod tests {
         let label = |text: &str| text.split(' ').map(str::to_owned).collect::<Label>();
         let defect = |own, other, seconds| Labelled {
             label: label(own),
-            witnesses: vec![label(other)],
+            examples: vec![label(other)],
             seconds,
         };
         let score = Score::of(

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::{OUTCOMES, Reported};
-use crate::experiments::kind::{Estimate, Kind};
+use crate::experiments::kind::{Estimate, ExperimentKind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::scored;
 use crate::experiments::tables::Tables;
@@ -13,7 +13,7 @@ use crate::experiments::{
     Adjustments, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState,
 };
 
-impl Kind for Reported {
+impl ExperimentKind for Reported {
     fn name(&self) -> &'static str {
         "reported regressions"
     }
@@ -31,7 +31,7 @@ impl Kind for Reported {
         }
     }
 
-    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn Kind>> {
+    fn adjusted(&self, adjustments: &Adjustments) -> anyhow::Result<Arc<dyn ExperimentKind>> {
         adjustments.only(&[], self.name())?;
         Ok(Arc::new(self.clone()))
     }

@@ -7,7 +7,7 @@ use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
 use super::{OUTCOMES, Report, Reported};
-use crate::defects::store::views::INSTANCE;
+use crate::defects::store::views::SCRIPT;
 use crate::experiments::Phase;
 use crate::experiments::fuzz_process::{FuzzProcess, Times};
 use crate::experiments::scored::{self, RUN, TIMES};
@@ -95,8 +95,8 @@ fn defects(root: &Path, run: &TaskRun<'_>) -> anyhow::Result<Vec<Defect>> {
 
         let mut others = Vec::new();
         let files = [
-            vec![folder.join(INSTANCE)],
-            scored::witnesses(&folder),
+            vec![folder.join(SCRIPT)],
+            scored::examples(&folder),
             scored::probable_members(&folder),
         ];
         for file in files.into_iter().flatten().filter(|file| file.is_file()) {

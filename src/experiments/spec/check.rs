@@ -1,4 +1,4 @@
-//! What of a specification goes together: names, and what only campaigns, hunts or measurements of
+//! What of a specification goes together: names, and what only searches, hunts or measurements of
 //! coverage have.
 
 use super::Spec;
@@ -6,7 +6,7 @@ use crate::defects::hunt::choices::StrategyName;
 use crate::experiments::arm::{check_name, is_default};
 use crate::experiments::compute::Compute;
 
-/// What only campaigns have.
+/// What only searches have.
 const FUZZING: &str =
     "`baseline`, `census`, `check-suspects`, `measure-limit`, `triage` and `settings`";
 
@@ -68,7 +68,7 @@ impl Spec {
         }
     }
 
-    /// Whether it has what only campaigns have.
+    /// Whether it has what only searches have.
     fn fuzzes(&self) -> bool {
         self.baseline.is_some()
             || self.census.is_some()
@@ -91,7 +91,7 @@ impl Spec {
             || self.arm.iter().any(|arm| !is_default(&arm.hunt) || arm.published.is_some())
     }
 
-    pub(in crate::experiments) fn check_campaigns(&self) -> Result<(), String> {
+    pub(in crate::experiments) fn check_searches(&self) -> Result<(), String> {
         self.check_no_coverage()?;
         match &self.baseline {
             None => return Err("searches need a `baseline`, one of the arms".into()),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::layout::{NONE, Table, grouped};
 use crate::defects::hunt::outcome::Outcome;
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::experiments::{
     Arm, ExperimentError, ExperimentFolder, HuntRun, Hunts, Plan, Published, PublishedSolver, Task,
 };
@@ -87,16 +87,17 @@ impl<'a> Answered<'a> {
             let Some(answers) = outcome.tally.answers.get(solver) else { continue };
             let answer = |name: &str| answers.get(name).copied().unwrap_or_default();
             let accused = outcome.tally.accused.get(solver);
-            let of = |kind: Kind| {
+            let of = |kind: FindingKind| {
                 accused.and_then(|accused| accused.get(&kind)).copied().unwrap_or_default()
             };
             counts.formulas += answers.values().sum::<u64>();
             counts.answered += answer("sat") + answer("unsat");
             counts.timeouts += answer("timeout");
-            counts.crashes += of(Kind::Crash);
-            counts.wrong += of(Kind::RefutationUnsoundness) + of(Kind::SolutionUnsoundness);
-            counts.invalid_models += of(Kind::InvalidModel);
-            counts.undecided += of(Kind::Disagreement);
+            counts.crashes += of(FindingKind::Crash);
+            counts.wrong +=
+                of(FindingKind::RefutationUnsoundness) + of(FindingKind::SolutionUnsoundness);
+            counts.invalid_models += of(FindingKind::InvalidModel);
+            counts.undecided += of(FindingKind::Disagreement);
         }
         (counts.formulas > 0).then_some(counts)
     }
@@ -109,7 +110,7 @@ impl<'a> Answered<'a> {
             .store("arm", |(task, _)| &task.arm.name)
             .store("repeat", |(task, _)| task.repeat)
             .store("seed", |(task, _)| self.plan.seed_of(task.repeat))
-            .store("formulas", |(_, it)| it.tally.instances)
+            .store("formulas", |(_, it)| it.tally.scripts)
             .store("judged", |(_, it)| it.tally.judged)
             .store("findings", |(_, it)| it.defects.len())
             .store("solver_seconds", |(_, it)| it.tally.solver_seconds)
@@ -251,7 +252,7 @@ fn note(answered: &Answered<'_>) -> String {
     let of_arm = |arm: &Arm| {
         let sum = |of: fn(&Outcome) -> u64| answered.of_arm(arm).map(of).sum::<u64>();
         let (formulas, judged) =
-            (sum(|outcome| outcome.tally.instances), sum(|outcome| outcome.tally.judged));
+            (sum(|outcome| outcome.tally.scripts), sum(|outcome| outcome.tally.judged));
         let paper = arm.published.as_ref().map_or_else(String::new, |published| {
             format!(", {} in the paper", count(published.formulas))
         });

@@ -1,7 +1,7 @@
 //! The columns of an experiment with a census.
 
 use super::column::Column;
-use crate::experiments::{Campaigns, Census};
+use crate::experiments::{Census, Searches};
 
 pub(super) const NOTE: &str = " Causes kept: confirmed causes of the result set's timeouts beside \
                                a quick reference. Causes found: the same of the whole run. \
@@ -9,8 +9,8 @@ pub(super) const NOTE: &str = " Causes kept: confirmed causes of the result set'
                                search; an answer of unknown is no timeout.";
 
 /// None without a census.
-pub(super) fn columns(campaigns: &Campaigns) -> Vec<Column> {
-    let Some(settings) = &campaigns.census else { return Vec::new() };
+pub(super) fn columns(searches: &Searches) -> Vec<Column> {
+    let Some(settings) = &searches.census else { return Vec::new() };
     let mut columns = vec![
         Column::of_census("causes_kept", "Causes kept".into(), Census::causes_kept),
         Column::of_census("causes_found", "Causes found".into(), |it| it.causes.len()),

@@ -1,4 +1,4 @@
-//! The finished campaigns of an experiment, by arm.
+//! The finished searches of an experiment, by arm.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -9,7 +9,7 @@ use super::filling::Filling;
 use super::layout::Table;
 use super::measure::{MEASURES, Measure, TRIAGE_MEASURES};
 use crate::experiments::{
-    Arm, Campaigns, Census, ExperimentError, ExperimentFolder, Plan, RunMeasures,
+    Arm, Census, ExperimentError, ExperimentFolder, Plan, RunMeasures, Searches,
 };
 
 /// The finished runs of one arm.
@@ -36,7 +36,7 @@ pub(crate) struct Collected<'a> {
     /// What they are runs of.
     pub(crate) plan: &'a Plan,
     /// What they have in common.
-    pub(crate) campaigns: &'a Campaigns,
+    pub(crate) searches: &'a Searches,
     /// All arms, in the order of the plan, also those without a finished run.
     pub(crate) arms: Vec<ArmRuns<'a>>,
 }
@@ -45,7 +45,7 @@ impl<'a> Collected<'a> {
     /// Reads them.
     pub(crate) fn read(
         folder: &'a ExperimentFolder,
-        campaigns: &'a Campaigns,
+        searches: &'a Searches,
     ) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
         let mut arms: Vec<ArmRuns<'_>> = plan
@@ -61,17 +61,14 @@ impl<'a> Collected<'a> {
                 own.runs.push((task.repeat, root, measures));
             }
         }
-        Ok(Collected { plan, campaigns, arms })
+        Ok(Collected { plan, searches, arms })
     }
 
     /// The arm that the others are compared with.
     pub(crate) fn baseline(&self) -> &ArmRuns<'a> {
         // A plan's baseline is one of its arms; a plan that a user has edited falls back to the
         // first.
-        self.arms
-            .iter()
-            .find(|arm| arm.arm.name == self.campaigns.baseline)
-            .unwrap_or(&self.arms[0])
+        self.arms.iter().find(|arm| arm.arm.name == self.searches.baseline).unwrap_or(&self.arms[0])
     }
 
     /// Gives a table one row for each arm, which begins with the arm's name and number of runs.
@@ -91,9 +88,8 @@ impl<'a> Collected<'a> {
 
 /// A table of all runs, one row each, for those who compute on.
 pub(super) fn runs_table(collected: &Collected<'_>) -> Table {
-    let triage: &[Measure] = if collected.campaigns.triages() { &TRIAGE_MEASURES } else { &[] };
-    let optional =
-        triage.iter().map(Column::of_measure).chain(census::columns(collected.campaigns));
+    let triage: &[Measure] = if collected.searches.triages() { &TRIAGE_MEASURES } else { &[] };
+    let optional = triage.iter().map(Column::of_measure).chain(census::columns(collected.searches));
     let arms = collected.arms.iter();
     let runs =
         arms.flat_map(|arm| arm.runs.iter().map(move |(repeat, _, run)| (arm, *repeat, run)));

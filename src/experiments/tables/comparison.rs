@@ -23,7 +23,7 @@ const COMPARED: [Measure; 8] = [
 /// The tables.
 pub(super) fn tables(collected: &Collected<'_>) -> Vec<Table> {
     let measures = COMPARED.iter().map(Column::of_measure);
-    let columns = measures.chain(census::columns(collected.campaigns));
+    let columns = measures.chain(census::columns(collected.searches));
     let mut tables = Vec::from_iter(distinct_table(collected));
     tables.extend(columns.map(|column| table(collected, &column)));
     tables
@@ -31,7 +31,7 @@ pub(super) fn tables(collected: &Collected<'_>) -> Vec<Table> {
 
 /// The table of distinct defects; none if runs are not triaged.
 pub(super) fn distinct_table(collected: &Collected<'_>) -> Option<Table> {
-    collected.campaigns.triages().then(|| table(collected, &Column::of_measure(&Measure::DISTINCT)))
+    collected.searches.triages().then(|| table(collected, &Column::of_measure(&Measure::DISTINCT)))
 }
 
 /// The word for an A12. With a single run on one side, even noise mostly gives a large one.

@@ -10,7 +10,7 @@ use msf_solvers::coverage::{CoverageError, CoverageTotals, Share};
 use msf_support::number::counted;
 
 /// What is counted: its heading, and where it stands in totals and in the paper's row.
-struct Kind {
+struct CoverageUnit {
     heading: &'static str,
     /// Its CSV columns in the table of shares, and in that of gains.
     share_keys: [&'static str; 4],
@@ -21,8 +21,8 @@ struct Kind {
     counted: fn(&PaperRow) -> Option<f64>,
 }
 
-const KINDS: [Kind; 3] = [
-    Kind {
+const KINDS: [CoverageUnit; 3] = [
+    CoverageUnit {
         heading: "Lines",
         share_keys: ["lines", "all_lines", "lines_percent", "paper_lines_percent"],
         gain_keys: ["lines_gain", "lines_more", "paper_lines_gain"],
@@ -30,7 +30,7 @@ const KINDS: [Kind; 3] = [
         paper: |paper| paper.lines,
         counted: |paper| paper.line_count,
     },
-    Kind {
+    CoverageUnit {
         heading: "Functions",
         share_keys: ["functions", "all_functions", "functions_percent", "paper_functions_percent"],
         gain_keys: ["functions_gain", "functions_more", "paper_functions_gain"],
@@ -38,7 +38,7 @@ const KINDS: [Kind; 3] = [
         paper: |paper| paper.functions,
         counted: |paper| paper.function_count,
     },
-    Kind {
+    CoverageUnit {
         heading: "Branches",
         share_keys: ["branches", "all_branches", "branches_percent", "paper_branches_percent"],
         gain_keys: ["branches_gain", "branches_more", "paper_branches_gain"],
@@ -48,7 +48,7 @@ const KINDS: [Kind; 3] = [
     },
 ];
 
-impl Kind {
+impl CoverageUnit {
     fn share_of(&self, sum: &Sum) -> Share {
         (self.share)(&sum.covered.totals())
     }

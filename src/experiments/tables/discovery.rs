@@ -28,7 +28,7 @@ const NOT_REACHED: &str = "not reached";
 /// # Errors
 /// [`ExperimentError::Record`] if a run cannot be read.
 pub(super) fn tables(collected: &Collected<'_>) -> Result<Vec<Table>, ExperimentError> {
-    if !collected.campaigns.triages() {
+    if !collected.searches.triages() {
         return Ok(Vec::new());
     }
     let mut arms = Vec::new();

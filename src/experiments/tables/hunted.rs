@@ -2,7 +2,7 @@
 
 use super::layout::Table;
 use crate::defects::hunt::choices::Minimise;
-use crate::defects::hunt::size::InstanceSize;
+use crate::defects::hunt::size::ScriptSize;
 use crate::experiments::{
     Defect, ExperimentError, ExperimentFolder, External, HuntRun, Hunts, Plan, Rediscovery, Task,
 };
@@ -27,14 +27,14 @@ pub(super) struct FinishedHunt<'a> {
     pub(super) defect: &'a Defect,
     /// Whether it found that.
     pub(super) found: bool,
-    /// Instances until then, or in all.
-    pub(super) instances: u64,
+    /// Scripts until then, or in all.
+    pub(super) scripts: u64,
     /// CPU seconds of the solver until then.
     pub(super) seconds: f64,
-    /// The instance that shows the defect, as it was found.
-    pub(super) before: Option<InstanceSize>,
+    /// The script that shows the defect, as it was found.
+    pub(super) before: Option<ScriptSize>,
     /// What minimising made of it; none if that failed.
-    pub(super) after: Option<InstanceSize>,
+    pub(super) after: Option<ScriptSize>,
     /// CPU seconds that minimising took, of solvers, or of another reducer with all that it ran;
     /// none if nothing was to be minimised.
     pub(super) minimising_seconds: Option<f64>,
@@ -47,8 +47,8 @@ pub(super) struct FinishedHunt<'a> {
 }
 
 impl FinishedHunt<'_> {
-    /// What minimising made of the instance, if that has fewer bytes.
-    pub(super) fn smaller(&self) -> Option<InstanceSize> {
+    /// What minimising made of the script, if that has fewer bytes.
+    pub(super) fn smaller(&self) -> Option<ScriptSize> {
         self.after.filter(|after| self.before.is_some_and(|before| after.bytes < before.bytes))
     }
 }
@@ -73,7 +73,7 @@ impl<'a> Hunted<'a> {
                     task,
                     defect,
                     found,
-                    instances: outcome.tally.instances,
+                    scripts: outcome.tally.scripts,
                     seconds: outcome.tally.solver_seconds,
                     before,
                     after: after.flatten(),
@@ -116,7 +116,7 @@ impl<'a> Hunted<'a> {
             .store("repeat", |run| run.task.repeat)
             .store("seed", |run| self.plan.seed_of(run.task.repeat))
             .store("found", |run| run.found)
-            .store("instances", |run| run.instances)
+            .store("instances", |run| run.scripts)
             .store("solver_seconds", |run| run.seconds)
             .store_some("bytes_before", |run| Some(run.before?.bytes))
             .store_some("assertions_before", |run| Some(run.before?.assertions))

@@ -1,4 +1,4 @@
-//! Instances, and CPU time of the solver, until a defect is found, by the bounds of STORM (its RQ3,
+//! Scripts, and CPU time of the solver, until a defect is found, by the bounds of STORM (its RQ3,
 //! Figs. 4 and 5).
 
 use super::hunted::{FinishedHunt, Hunted};
@@ -13,7 +13,7 @@ struct Cell {
     runs: usize,
     found: usize,
     /// A run that did not find the defect counts as one that takes for ever.
-    instances: Option<f64>,
+    scripts: Option<f64>,
     seconds: Option<f64>,
 }
 
@@ -27,7 +27,7 @@ impl Cell {
         Cell {
             runs: runs.len(),
             found: runs.iter().filter(|run| run.found).count(),
-            instances: typical(|run| run.instances as f64),
+            scripts: typical(|run| run.scripts as f64),
             seconds: typical(|run| run.seconds),
         }
     }
@@ -39,7 +39,7 @@ fn bounds(arm: &Arm) -> Option<(u32, u32)> {
     arm.hunt.depth.zip(arm.hunt.assertions).filter(|_| !arm.hunt.minimises())
 }
 
-/// Both tables: instances, seconds.
+/// Both tables: scripts, seconds.
 pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
     let distinct = |of: fn((u32, u32)) -> u32| {
         let mut values: Vec<u32> = hunted.plan.arms.iter().filter_map(bounds).map(of).collect();
@@ -55,7 +55,7 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
     };
     let mut headings = vec!["Defect".to_owned(), "Depth".to_owned()];
     headings.extend(assertions.iter().map(|assertions| format!("{assertions} assertions")));
-    let (mut instances, mut seconds) = ((Vec::new(), Vec::new()), (Vec::new(), Vec::new()));
+    let (mut scripts, mut seconds) = ((Vec::new(), Vec::new()), (Vec::new(), Vec::new()));
     let each = hunted.hunts.defects.iter().map(Some).filter(|_| hunted.hunts.defects.len() > 1);
     for defect in [None].into_iter().chain(each) {
         let name = defect.map_or("all", |defect| defect.name.as_str());
@@ -68,7 +68,7 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
                     .chain(cells.iter().map(text))
                     .collect::<Vec<_>>()
             };
-            instances.0.push(row(&|cell| said(cell, cell.instances.map(halves))));
+            scripts.0.push(row(&|cell| said(cell, cell.scripts.map(halves))));
             seconds
                 .0
                 .push(row(&|cell| said(cell, cell.seconds.map(|seconds| grouped(seconds, 2)))));
@@ -83,7 +83,7 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
                 ];
                 let record =
                     |value| [&start[..], &[cell.found.to_string(), number(value)]].concat();
-                instances.1.push(record(cell.instances));
+                scripts.1.push(record(cell.scripts));
                 seconds.1.push(record(cell.seconds));
             }
         }
@@ -98,14 +98,14 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
         records,
     };
     let what = "by the bounds of depth (rows) and assertions (columns)";
-    let of_all = |depth, assertions| cell(None, depth, assertions).instances;
+    let of_all = |depth, assertions| cell(None, depth, assertions).scripts;
     [
         table(
             "iterations",
             &format!("Scripts until a defect is found, {what}"),
             note(hunted) + &gain(&depths, &assertions, of_all),
             "median_instances",
-            instances,
+            scripts,
         ),
         table(
             "iteration-seconds",
@@ -121,8 +121,8 @@ fn note(hunted: &Hunted<'_>) -> String {
     let first = hunted.plan.arms.iter().find(|arm| bounds(arm).is_some());
     let config = first.and_then(|arm| hunted.hunts.config_of(arm).ok());
     let sizes = config.map_or(String::new(), |config| {
-        let (instances, limit) = (config.instances, format_duration(config.limit));
-        format!(" within at most {instances} scripts, {limit} of CPU time each")
+        let (scripts, limit) = (config.scripts, format_duration(config.limit));
+        format!(" within at most {scripts} scripts, {limit} of CPU time each")
     });
     format!(
         "Medians over the runs, for all defects together and then for each. In parentheses: how \

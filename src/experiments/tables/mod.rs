@@ -31,7 +31,7 @@ pub use measure::{MEASURES, Measure, TRIAGE_MEASURES};
 use super::ExperimentError;
 use super::compute::Compute;
 use super::folder::{ExperimentFolder, names};
-use super::{Campaigns, Hunts};
+use super::{Hunts, Searches};
 use answers::Answered;
 use covering::Covering;
 use hunted::Hunted;
@@ -69,12 +69,12 @@ impl<'a> Tables<'a> {
         Tables { folder, runs, all, summary: None }
     }
 
-    pub(super) fn of_campaigns(
+    pub(super) fn of_searches(
         folder: &'a ExperimentFolder,
-        campaigns: &'a Campaigns,
+        searches: &'a Searches,
     ) -> Result<Self, ExperimentError> {
         let (collected, wanted, mut all) =
-            (Collected::read(folder, campaigns)?, &folder.plan.compute, Vec::new());
+            (Collected::read(folder, searches)?, &folder.plan.compute, Vec::new());
         for compute in wanted {
             match compute {
                 Compute::Results => all.push(results::table(&collected)),

@@ -1,5 +1,5 @@
-//! How many known defects hunts find again: the version in which one is mended says `sat` to an
-//! instance (STORM's RQ2).
+//! How many known defects hunts find again: the version in which one is mended says `sat` to a
+//! script (STORM's RQ2).
 
 use super::hunted::{FinishedHunt, Hunted};
 use super::layout::Table;
@@ -30,7 +30,7 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         .add("Solver", "solver", |it| &it.solver)
         .add("Fixed in", "fixed", |it| it.fixed.as_ref().map_or(String::new(), ToString::to_string))
         .add_count("Runs", "runs", |it| sum(it, |_| 1))
-        .add_count("Scripts", "instances", |it| sum(it, |run| run.instances))
+        .add_count("Scripts", "instances", |it| sum(it, |run| run.scripts))
         .add_count("Runs with a wrong unsat", "runs_wrong", |it| sum(it, |run| run.found.into()))
         .add_count("Findings", "findings", |it| sum(it, findings))
         .add_count("Fixed: sat", "fixed_sat", |it| sum(it, sat_when_fixed))
@@ -41,7 +41,7 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
 }
 
 fn findings(run: &FinishedHunt<'_>) -> u64 {
-    run.rediscovery.as_ref().map_or(0, |it| it.instances)
+    run.rediscovery.as_ref().map_or(0, |it| it.scripts)
 }
 
 fn sat_when_fixed(run: &FinishedHunt<'_>) -> u64 {

@@ -34,15 +34,15 @@ const TOLD: &str = " Distinct: defects that a triage has deduplicated and confir
 
 /// The table.
 pub(super) fn table(collected: &Collected<'_>) -> Table {
-    let Collected { plan, campaigns, .. } = collected;
+    let Collected { plan, searches, .. } = collected;
     let usual: Vec<Column> = COLUMNS.iter().map(Column::of_measure).collect();
     let mut optional = Vec::new();
-    if campaigns.triages() {
+    if searches.triages() {
         optional.push(Column::of_measure(&Measure::DISTINCT));
     }
-    optional.extend(census::columns(campaigns));
+    optional.extend(census::columns(searches));
 
-    let limit = campaigns
+    let limit = searches
         .config(collected.baseline().arm, plan.seed)
         .map(|config| config.limit)
         .unwrap_or_default();
@@ -60,9 +60,9 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         collected.finished(),
         format_duration(limit),
         format_duration(limit * 2),
-        format_duration(campaigns.measure_limit),
-        if campaigns.triages() { TOLD } else { "" },
-        if campaigns.census.is_some() { census::NOTE } else { "" },
+        format_duration(searches.measure_limit),
+        if searches.triages() { TOLD } else { "" },
+        if searches.census.is_some() { census::NOTE } else { "" },
     );
 
     let mut table = Table::new("results", &plan.title, &note);

@@ -1,15 +1,15 @@
-//! How small each way of minimising makes the instances that show a defect (STORM's RQ4, Table 4).
+//! How small each way of minimising makes the scripts that show a defect (STORM's RQ4, Table 4).
 
 use super::hunted::Hunted;
 use super::layout::{Table, halves, or_none};
-use crate::defects::hunt::size::InstanceSize;
+use crate::defects::hunt::size::ScriptSize;
 use crate::experiments::statistics::{mean, median};
 use crate::experiments::{Arm, Defect};
 
 /// Bytes, assertions, depth.
 type Size = [f64; 3];
 
-/// What one arm made of the instances of one defect.
+/// What one arm made of the scripts of one defect.
 struct Reduced<'a> {
     defect: &'a Defect,
     arm: &'a Arm,
@@ -28,9 +28,9 @@ struct Reduced<'a> {
 impl<'a> Reduced<'a> {
     fn of(hunted: &Hunted<'_>, defect: &'a Defect, arm: &'a Arm) -> Self {
         let runs = hunted.of(&arm.name, Some(defect));
-        let found: Vec<(InstanceSize, Option<InstanceSize>)> =
+        let found: Vec<(ScriptSize, Option<ScriptSize>)> =
             runs.iter().filter_map(|run| Some((run.before?, run.smaller()))).collect();
-        let kept = |before: InstanceSize, after: Option<InstanceSize>| {
+        let kept = |before: ScriptSize, after: Option<ScriptSize>| {
             after.map_or(1.0, |after| after.bytes as f64 / before.bytes as f64)
         };
         let percent: Vec<f64> =
@@ -56,7 +56,7 @@ impl<'a> Reduced<'a> {
     }
 }
 
-fn medians(sizes: impl Iterator<Item = InstanceSize>) -> Option<Size> {
+fn medians(sizes: impl Iterator<Item = ScriptSize>) -> Option<Size> {
     let all: Vec<Size> = sizes
         .map(|size| [size.bytes as f64, size.assertions as f64, f64::from(size.depth)])
         .collect();
@@ -88,7 +88,7 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
 
     let mut columns = table.fill(&all);
     columns.show("Defect", |(defect, _)| &defect.name);
-    // All arms have the same instance in a repeat.
+    // All arms have the same script in a repeat.
     columns.show("As found", |(_, each)| text(each.iter().find_map(|it| it.before)));
     let mut totals = ["mean reduction", "median reduction", "CPU seconds"]
         .map(|name| vec![name.to_owned(), String::new()]);

@@ -23,7 +23,7 @@ const SHARES: [Share; 2] = [
 
 /// The table.
 pub(super) fn table(collected: &Collected<'_>) -> Table {
-    let limit = format_duration(collected.campaigns.measure_limit);
+    let limit = format_duration(collected.searches.measure_limit);
     let title = "How much of the result sets the target solves (RQ1, Fig. 3)";
     let note = format!(
         "Percentage of the result set that the target answers with sat or unsat within a second \

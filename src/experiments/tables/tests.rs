@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::*;
 use crate::defects::hunt::outcome::{Outcome, names as hunt_names};
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::experiments::{External, HuntRun, Plan};
 use std::collections::BTreeMap;
 
@@ -27,16 +27,20 @@ fn script(assertions: usize) -> String {
 }
 
 /// Writes a finished hunt: found with `found.0` assertions and made smaller to `found.1`, or not.
-fn write(root: &Path, instances: u64, found: Option<(usize, usize)>) {
+fn write(root: &Path, scripts: u64, found: Option<(usize, usize)>) {
     let run = HuntRun::new(root);
-    let kind = if found.is_some() { Kind::RefutationUnsoundness } else { Kind::Incompleteness };
+    let kind = if found.is_some() {
+        FindingKind::RefutationUnsoundness
+    } else {
+        FindingKind::Incompleteness
+    };
     let json =
-        serde_json::to_string(&Outcome::of_one(kind, instances, instances as f64 / 4.0)).unwrap();
+        serde_json::to_string(&Outcome::of_one(kind, scripts, scripts as f64 / 4.0)).unwrap();
     let folder = run.hunt().join(hunt_names::FINDINGS).join("001");
     fs::create_dir_all(&folder).unwrap();
     fs::write(run.hunt().join(hunt_names::HUNT), json).unwrap();
     let (before, after) = found.unwrap_or_default();
-    fs::write(folder.join(hunt_names::INSTANCE), script(before)).unwrap();
+    fs::write(folder.join(hunt_names::SCRIPT), script(before)).unwrap();
     fs::write(folder.join(hunt_names::REDUCED), script(after)).unwrap();
 }
 
@@ -63,7 +67,7 @@ fn hunts_are_tabulated_from_what_they_recorded() {
     let plan: Plan = toml::from_str(PLAN).unwrap();
     let folder = ExperimentFolder::begin(&scratch.path().join("e"), plan).unwrap();
     let root = |run: &str| folder.run_of(&folder.plan.named(run).unwrap());
-    for (run, instances, found) in [
+    for (run, scripts, found) in [
         ("small/d/001", 4, true),
         ("small/d/002", 8, true),
         ("small/e/001", 9, false),
@@ -73,7 +77,7 @@ fn hunts_are_tabulated_from_what_they_recorded() {
         ("large/e/001", 6, true),
         ("large/e/002", 9, false),
     ] {
-        write(&root(run), instances, found.then_some((2, 2)));
+        write(&root(run), scripts, found.then_some((2, 2)));
     }
     for (run, found) in [
         ("d/001", Some((10, 1))),
@@ -171,7 +175,7 @@ fn solvers_are_compared_beside_those_of_the_paper() {
     let [z3, boolector, tactic] =
         ["z3@4.5.1", "boolector@1.5.118", "z3@4.5.1 'x=(then y)'"].map(str::to_owned);
     for run in ["plain/001", "plain/002", "arrays/001"] {
-        let mut outcome = Outcome::of_one(Kind::RefutationUnsoundness, 40, 2.0);
+        let mut outcome = Outcome::of_one(FindingKind::RefutationUnsoundness, 40, 2.0);
         outcome.tally.judged = 39;
         outcome.defects[0].solvers = vec![tactic.clone()];
         let all = |sat: u64, timeout: u64| {
@@ -192,15 +196,15 @@ fn solvers_are_compared_beside_those_of_the_paper() {
                 boolector.clone(),
                 counts([("sat".to_owned(), 30), ("crash".to_owned(), 10)]),
             );
-            outcome.tally.accused.insert(boolector.clone(), counts([(Kind::Crash, 10)]));
+            outcome.tally.accused.insert(boolector.clone(), counts([(FindingKind::Crash, 10)]));
         }
         let accused = [
-            (Kind::RefutationUnsoundness, 2),
-            (Kind::SolutionUnsoundness, 1),
-            (Kind::InvalidModel, 4),
+            (FindingKind::RefutationUnsoundness, 2),
+            (FindingKind::SolutionUnsoundness, 1),
+            (FindingKind::InvalidModel, 4),
         ];
         outcome.tally.accused.insert(tactic.clone(), counts(accused));
-        outcome.tally.accused.insert(z3.clone(), counts([(Kind::Disagreement, 1)]));
+        outcome.tally.accused.insert(z3.clone(), counts([(FindingKind::Disagreement, 1)]));
         let run = HuntRun::new(&folder.run_of(&folder.plan.named(run).unwrap()));
         fs::create_dir_all(run.hunt()).unwrap();
         fs::write(run.hunt().join(hunt_names::HUNT), serde_json::to_string(&outcome).unwrap())

@@ -39,8 +39,9 @@ pub(crate) struct RunOptions {
     pub(crate) instrumented: Option<String>,
     /// The variant of the search.
     pub(crate) variant: Option<Variant>,
-    /// Whether scripts go through the ladder of limits, where that is not as the variant has it.
-    pub(crate) ladder: Option<bool>,
+    /// Whether scripts are screened, where that is not as the variant has it.
+    #[serde(rename = "ladder")]
+    pub(crate) screens: Option<bool>,
     /// The master seed.
     pub(crate) seed: Option<u64>,
     /// Population size.
@@ -101,7 +102,7 @@ pub(crate) struct RunOptions {
     pub(crate) added: Option<Added>,
     /// What the solvers accept.
     pub(crate) resolved: Option<Resolved>,
-    /// The calibrated ladder.
+    /// The calibrated screening.
     pub(crate) screening: Option<Screening>,
 }
 
@@ -156,7 +157,7 @@ impl RunOptions {
             further_references: self.further_references.or(other.further_references),
             instrumented: self.instrumented.or(other.instrumented),
             variant: self.variant.or(other.variant),
-            ladder: self.ladder.or(other.ladder),
+            screens: self.screens.or(other.screens),
             seed: self.seed.or(other.seed),
             population: self.population.or(other.population),
             crossover: self.crossover.or(other.crossover),
@@ -229,16 +230,16 @@ impl RunOptions {
         let steers = self.crossover.or(self.mutation).is_some() || self.stagnation.is_some();
         let has_objectives = self.added.as_ref().is_some_and(|it| !it.objectives.is_empty());
 
-        if self.ladder == Some(false) || (steers && !has_objectives) {
+        if self.screens == Some(false) || (steers && !has_objectives) {
             Variant::Diverse
         } else {
             Variant::Work
         }
     }
 
-    /// Whether ladder and generator leave room for a variant.
+    /// Whether screening and generator leave room for a variant.
     fn admits(&self, variant: Variant) -> bool {
-        !(variant.needs_ladder() && self.ladder == Some(false)
+        !(variant.needs_screening() && self.screens == Some(false)
             || variant == Variant::Smallest
                 && self.generator.as_deref().is_some_and(parts::is_scheduled))
     }
@@ -277,7 +278,7 @@ impl From<&RunConfig> for RunOptions {
             further_references: Some(config.further_references.clone()).filter(|it| !it.is_empty()),
             instrumented: config.instrumented.clone(),
             variant: Some(config.variant),
-            ladder: (config.ladder != config.variant.screens()).then_some(config.ladder),
+            screens: (config.screens != config.variant.screens()).then_some(config.screens),
             seed: Some(config.seed),
             population: Some(config.population),
             crossover: Some(config.crossover),

@@ -29,8 +29,8 @@ impl RunOptions {
             ("reference", is_another(self.reference.as_deref(), &run.reference)),
             ("reference", has_other_references),
             (
-                if run.ladder { "no-ladder" } else { "ladder" },
-                differs(self.ladder.as_ref(), Some(&run.ladder)),
+                if run.screens { "no-ladder" } else { "ladder" },
+                differs(self.screens.as_ref(), Some(&run.screens)),
             ),
             ("instrumented", differs(self.instrumented.as_ref(), before.instrumented.as_ref())),
             ("variant", differs(self.variant.as_ref(), before.variant.as_ref())),

@@ -1,8 +1,8 @@
-//! How a run with a ladder of limits screens its scripts. The run works this out when it begins.
+//! How a run screens its scripts. The run works this out when it begins.
 
 use serde::{Deserialize, Serialize};
 
-use crate::fuzzing::screen::Rungs;
+use crate::fuzzing::screen::ScreeningLimits;
 
 /// The table `[screening]` of `config.toml`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,8 +17,9 @@ pub(crate) struct Screening {
     /// Whether an `unknown` beside a quick reference makes a candidate. It does if that is another
     /// version of the target.
     pub(crate) unknown_counts: bool,
-    /// Whether the ladder counts the work of both solvers.
+    /// Whether screening counts the work of both solvers.
     pub(crate) compares_work: bool,
     /// The limits as they were calibrated.
-    pub(crate) ladder: Rungs,
+    #[serde(rename = "ladder")]
+    pub(crate) limits: ScreeningLimits,
 }

@@ -86,7 +86,7 @@ pub struct Stop {
     /// CPU time of the evaluations' solver runs, as far as the search [pays for them][charged]:
     /// the budget that makes variants comparable on a machine with other work.
     ///
-    /// [charged]: msf_solvers::evaluate::individual::Observation::charged_seconds
+    /// [charged]: msf_solvers::evaluate::evaluation::Observation::charged_seconds
     pub solver_budget: Option<Duration>,
     /// Generations after generation 0.
     pub generations: Option<u32>,

@@ -150,14 +150,14 @@ fn only_stringfuzz_times_several_times() {
 
 #[test]
 fn the_file_names_every_variant_and_option() {
-    let ladder = "[screening]\nsmall-slots = 3\nsmall-skipped = 0\nscheduled = false\n\
+    let screening = "[screening]\nsmall-slots = 3\nsmall-skipped = 0\nscheduled = false\n\
                   unknown-counts = true\ncompares-work = true\n\
                   ladder = { first = 0.1, reference-short = 0.1, reference-long = 0.2, last = 0.5 \
                   }";
     for text in [
         &format!(
             "variant = 'work-no-probes'\nfurther-references = ['z3']\nadded.mutators = ['mine']\n\
-             {ladder}"
+             {screening}"
         ),
         "variant = 'diverse'\nladder = false",
         "variant = 'paper'\nladder = true",

@@ -13,7 +13,7 @@ use crate::fuzzing::config::RunConfig;
 use msf_support::storage::file::write_atomically;
 use msf_support::storage::{RecordError, RunDirectory, names};
 
-/// The last column of `evaluations.csv` in a run with a ladder.
+/// The last column of `evaluations.csv` in a run with screening.
 pub(super) const WORK_COLUMN: &str = "target_work";
 /// The line table within `observations/`.
 const LINES: &str = "lines";
@@ -77,11 +77,11 @@ pub(super) fn write_config(
     directory.write(names::CONFIG, toml.as_bytes())
 }
 
-/// Refuses a configuration that has lost the ladder which the run's table shows.
-pub(crate) fn check_ladder(config: &RunConfig, root: &Path) -> Result<(), RecordError> {
+/// Refuses a configuration that has lost the screening which the run's table shows.
+pub(crate) fn check_screening(config: &RunConfig, root: &Path) -> Result<(), RecordError> {
     let table = fs::File::open(root.join(names::EVALUATIONS)).map(BufReader::new);
     let header = table.ok().and_then(|table| table.lines().next()?.ok()).unwrap_or_default();
-    if !config.ladder && header.contains(WORK_COLUMN) {
+    if !config.screens && header.contains(WORK_COLUMN) {
         let why = "the run screens its scripts, but [screening] is missing; copy that from a run \
                    with the same solvers";
         return Err(RecordError::damaged(&root.join(names::CONFIG), why));

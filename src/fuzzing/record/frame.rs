@@ -13,7 +13,7 @@ pub(super) const PREFIX: usize = 4 + 4 + 4 + 8;
 
 /// Where a frame lies in its file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct FrameSpan {
     /// First byte.
     pub(super) offset: u64,
     /// Length in bytes, prefix included.

@@ -15,13 +15,13 @@ use msf_support::storage::{RecordError, names};
 pub struct Lesson {
     /// Before this generation: from it on, the pattern is known.
     pub generation: u32,
-    /// The individual.
+    /// The script's number.
     pub id: u32,
     /// The reduced script in the target's dialect; none if the candidate was not slow when it was
     /// looked at again.
     pub core: Option<String>,
     /// Whether the reduction was stopped before its end. Without a reduced script: whether it stays
-    /// open that a candidate of the ladder is slow, because the target did not answer it.
+    /// open that a candidate of screening is slow, because the target did not answer it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unfinished: bool,
     /// The reduced script with wider bit-vectors, which is confirmed in its place.

@@ -3,7 +3,7 @@
 //!
 //! Evaluations are found by fingerprint, so that each stands for itself: where bytes are damaged,
 //! the frames before and behind them are used. Similarities and the sizes of generations speak of
-//! individuals by number. They are of use only while the run breeds what it bred before; where it
+//! scripts by number. They are of use only while the run breeds what it bred before; where it
 //! does not any more, it says so ([`ObservationLog::agrees`]), and they are forgotten.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,10 +13,10 @@ use std::sync::Arc;
 use rustc_hash::FxHashMap;
 
 use super::format::{FrameHead, ObservationHead, Spent};
-use super::frame::{self, Place};
+use super::frame::{self, FrameSpan};
 use super::journal::TOLD;
 use msf_solvers::coverage::LineCounts;
-use msf_solvers::evaluate::individual::{Evaluated, Observation};
+use msf_solvers::evaluate::evaluation::{Evaluated, Observation};
 use msf_support::storage::RecordError;
 use msf_support::storage::file::AppendFile;
 
@@ -24,10 +24,10 @@ mod compact;
 pub(super) mod scan;
 mod similarities;
 
-pub(crate) use compact::Climbed;
+pub(crate) use compact::ScreeningDetails;
 pub use scan::Damage;
 
-/// How alike two individuals are, by their numbers, the lower first.
+/// How alike two scripts are, by their numbers, the lower first.
 pub type Similarities = BTreeMap<(u32, u32), f64>;
 
 /// An evaluation as the log holds it.
@@ -44,7 +44,7 @@ pub struct Recorded {
 pub struct StoppedWithin {
     /// The generation.
     pub generation: u32,
-    /// The individuals of it that were evaluated.
+    /// The scripts of it that were evaluated.
     pub evaluated: BTreeSet<u32>,
 }
 
@@ -52,12 +52,12 @@ pub struct StoppedWithin {
 #[derive(Debug)]
 pub struct ObservationLog {
     file: AppendFile,
-    /// By fingerprint: the individual's number ([`UNNUMBERED`] if another has it now), and where
+    /// By fingerprint: the script's number ([`UNNUMBERED`] if another has it now), and where
     /// its frame is.
-    evaluations: FxHashMap<u128, (u32, Place)>,
-    /// The fingerprints of the individuals, by number.
+    evaluations: FxHashMap<u128, (u32, FrameSpan)>,
+    /// The fingerprints of the scripts, by number.
     numbers: FxHashMap<u32, u128>,
-    /// No individual has a higher number, so that most questions about later ones need no search.
+    /// No script has a higher number, so that most questions about later ones need no search.
     highest: Option<u32>,
     similarities: FxHashMap<(u32, u32), f64>,
     generations: BTreeMap<u32, u32>,
@@ -66,7 +66,7 @@ pub struct ObservationLog {
     damage: Damage,
 }
 
-/// The number of an individual that the run, as it is now, has not bred.
+/// The number of a script that the run, as it is now, has not bred.
 const UNNUMBERED: u32 = u32::MAX;
 
 impl ObservationLog {
@@ -110,7 +110,7 @@ impl ObservationLog {
             if let Some(bytes) = scan::frame_at(&log.file, offset)? {
                 let Some((head, body, _)) = frame::decode(&bytes) else { break };
                 let (head, _) = compact::decode(head).map_err(|error| log.damaged(error))?;
-                log.note(&head, body, Place { offset, length: bytes.len() })?;
+                log.note(&head, body, FrameSpan { offset, length: bytes.len() })?;
                 offset += bytes.len() as u64;
             } else if let Some(next) = scan::next_frame(&log.file, offset + 1)? {
                 log.damage.gaps.push(offset..next);
@@ -122,7 +122,7 @@ impl ObservationLog {
         Ok(Indexed { log, end_of_frames: offset })
     }
 
-    fn note(&mut self, head: &FrameHead, body: &[u8], place: Place) -> Result<(), RecordError> {
+    fn note(&mut self, head: &FrameHead, body: &[u8], place: FrameSpan) -> Result<(), RecordError> {
         self.spent = head.spent();
         // Whatever follows a stop means that the run went on.
         self.stopped = None;
@@ -155,7 +155,7 @@ impl ObservationLog {
         Ok(())
     }
 
-    /// Forgets what was recorded by numbers: of individuals from one on, and of generations from
+    /// Forgets what was recorded by numbers: of scripts from one on, and of generations from
     /// one on.
     fn forget_from(&mut self, generation: u32, first_id: u32) {
         self.numbers.retain(|id, _| *id < first_id);
@@ -193,10 +193,10 @@ impl ObservationLog {
         self.damage.notes(self.file.path())
     }
 
-    /// Whether what is recorded of these individuals' numbers is of these individuals: false if the
+    /// Whether what is recorded under these numbers is of these scripts: false if the
     /// run that is recorded bred others at this place.
-    pub fn agrees(&self, individuals: impl IntoIterator<Item = (u32, u128)>) -> bool {
-        individuals.into_iter().all(|(id, fingerprint)| {
+    pub fn agrees(&self, scripts: impl IntoIterator<Item = (u32, u128)>) -> bool {
+        scripts.into_iter().all(|(id, fingerprint)| {
             let same_number = self.numbers.get(&id).is_none_or(|&other| other == fingerprint);
             let number =
                 self.evaluations.get(&fingerprint).map_or(UNNUMBERED, |&(number, _)| number);
@@ -209,12 +209,12 @@ impl ObservationLog {
         self.evaluations.len()
     }
 
-    /// Whether the evaluation of this individual is recorded.
+    /// Whether the evaluation of this script is recorded.
     pub fn contains(&self, fingerprint: u128) -> bool {
         self.evaluations.contains_key(&fingerprint)
     }
 
-    /// The fingerprints of all evaluated individuals with numbers below `id`, in no particular
+    /// The fingerprints of all evaluated scripts with numbers below `id`, in no particular
     /// order.
     pub fn fingerprints_before(&self, id: u32) -> impl Iterator<Item = u128> + '_ {
         self.evaluations
@@ -223,30 +223,30 @@ impl ObservationLog {
             .map(|(&fingerprint, _)| fingerprint)
     }
 
-    /// Whether an individual with this number or a later one was evaluated.
+    /// Whether a script with this number or a later one was evaluated.
     pub fn has_from(&self, id: u32) -> bool {
         self.highest >= Some(id)
             && self.evaluations.values().any(|(other, _)| (id..UNNUMBERED).contains(other))
     }
 
-    /// The recorded evaluation of the individual with this fingerprint.
+    /// The recorded evaluation of the script with this fingerprint.
     ///
     /// # Errors
     /// [`RecordError::Damaged`] if the record does not hold what was written.
     pub fn find(&self, fingerprint: u128) -> Result<Option<Recorded>, RecordError> {
-        Ok(self.find_climbed(fingerprint)?.map(|(recorded, _)| recorded))
+        Ok(self.find_with_details(fingerprint)?.map(|(recorded, _)| recorded))
     }
 
-    /// The same, with what the ladder added to it.
-    pub(crate) fn find_climbed(
+    /// The same, with what screening added to it.
+    pub(crate) fn find_with_details(
         &self,
         fingerprint: u128,
-    ) -> Result<Option<(Recorded, Climbed)>, RecordError> {
+    ) -> Result<Option<(Recorded, ScreeningDetails)>, RecordError> {
         let Some((_, place)) = self.evaluations.get(&fingerprint) else { return Ok(None) };
         let bytes = self.file.read_at(place.offset, place.length)?;
         let (head, body, _) =
             frame::decode(&bytes).ok_or_else(|| self.damaged("a record has a wrong checksum"))?;
-        let (FrameHead::Observation { observation: head, .. }, climbed) =
+        let (FrameHead::Observation { observation: head, .. }, details) =
             compact::decode(head).map_err(|error| self.damaged(error))?
         else {
             return Err(self.damaged("a record is not an evaluation"));
@@ -260,10 +260,10 @@ impl ObservationLog {
             trace: None,
             solver_seconds: head.solver_seconds,
         };
-        Ok(Some((Recorded { observation, trace_lines: head.trace_lines }, climbed)))
+        Ok(Some((Recorded { observation, trace_lines: head.trace_lines }, details)))
     }
 
-    /// The recorded similarity of two individuals.
+    /// The recorded similarity of two scripts.
     pub fn similarity(&self, one: u32, other: u32) -> Option<f64> {
         self.similarities.get(&(one.min(other), one.max(other))).copied()
     }
@@ -294,20 +294,16 @@ impl ObservationLog {
         self.spent
     }
 
-    /// Appends an evaluation, unless it is there; in the compact form if the ladder made it.
+    /// Appends an evaluation, unless it is there; in the compact form if screening made it.
     pub(super) fn append_evaluation(
         &mut self,
         evaluated: &Evaluated,
         trace_lines: Option<u64>,
-        climbed: Option<Climbed>,
+        details: Option<ScreeningDetails>,
         spent: Spent,
     ) -> Result<(), RecordError> {
-        let individual = &evaluated.individual;
-        if self
-            .evaluations
-            .get(&individual.fingerprint)
-            .is_some_and(|(id, _)| *id == individual.id.0)
-        {
+        let bred = &evaluated.bred;
+        if self.evaluations.get(&bred.fingerprint).is_some_and(|(id, _)| *id == bred.id.0) {
             return Ok(());
         }
         let observation = Box::new(ObservationHead::new(evaluated, trace_lines));
@@ -317,10 +313,10 @@ impl ObservationLog {
             .as_ref()
             .map(|counts| counts.encode())
             .unwrap_or_default();
-        let Some(climbed) = climbed else {
+        let Some(details) = details else {
             return self.append(&FrameHead::Observation { spent, observation }, &counts);
         };
-        let bytes = compact::encode(*observation.clone(), individual.fingerprint, climbed, spent);
+        let bytes = compact::encode(*observation.clone(), bred.fingerprint, details, spent);
         let bytes = bytes.map_err(|error| self.damaged(error))?;
         self.append_encoded(&FrameHead::Observation { spent, observation }, &bytes, &counts)
     }
@@ -393,7 +389,7 @@ impl ObservationLog {
     ) -> Result<(), RecordError> {
         let (offset, bytes) = (self.file.length(), frame::encode(encoded, body));
         self.file.append(&bytes)?;
-        self.note(head, body, Place { offset, length: bytes.len() })
+        self.note(head, body, FrameSpan { offset, length: bytes.len() })
     }
 }
 

@@ -23,14 +23,14 @@ mod scripts;
 mod suspects;
 mod traces;
 
-pub(crate) use beginning::check_ladder;
+pub(crate) use beginning::check_screening;
 pub use beginning::{read_environment, read_lines, read_seeds};
 pub use checkpoint::Checkpoint;
 pub(crate) use copy::{copy, copy_candidates, copy_search};
 
 pub use journal::{Journal, TOLD};
 pub use lessons::{Lesson, read_lessons};
-pub(crate) use log::Climbed;
+pub(crate) use log::ScreeningDetails;
 pub use log::{Damage, ObservationLog, Recorded, Similarities, StoppedWithin};
 pub(crate) use reader::read_records;
 pub use reader::{

@@ -8,7 +8,7 @@ use serde::Deserialize;
 
 use super::checkpoint::Checkpoint;
 use super::format::{DefectRecord, DefectState, Summary};
-use crate::defects::store::views::{INSTANCE, RECORD, RUNS};
+use crate::defects::store::views::{RECORD, RUNS, SCRIPT};
 use msf_support::storage::{RecordError, names, read_json};
 
 /// The summary of a run; `None` while it has none.
@@ -19,7 +19,7 @@ pub fn read_summary(root: &Path) -> Result<Option<Summary>, RecordError> {
     read_json(&root.join(names::SUMMARY))
 }
 
-/// The scripts of the final population, by the individuals' numbers.
+/// The scripts of the final population, by their numbers.
 ///
 /// # Errors
 /// [`RecordError::Read`].
@@ -35,7 +35,7 @@ pub fn read_population(root: &Path) -> Result<BTreeMap<u32, PathBuf>, RecordErro
     Ok(scripts)
 }
 
-/// The numbers of the individuals in the population: of the final one if the run `is_over`, else of
+/// The numbers of the scripts in the population: of the final one if the run `is_over`, else of
 /// the last checkpoint.
 ///
 /// # Errors
@@ -58,7 +58,7 @@ pub struct RecordedDefect {
     /// Where the suspicion stands.
     pub record: DefectRecord,
     /// The script as it was found, in the target's dialect.
-    pub instance: String,
+    pub script: String,
     /// Its reduced form, if that is what was confirmed.
     pub reduced: Option<String>,
     /// All runs: of the script as it was found those of the search, and those that confirm of the
@@ -95,8 +95,8 @@ pub fn read_defects(root: &Path) -> Result<Vec<RecordedDefect>, RecordError> {
 
 impl RecordedDefect {
     fn read(folder: &Path, record: DefectRecord) -> Result<Self, RecordError> {
-        let path = folder.join(INSTANCE);
-        let instance = fs::read_to_string(&path).map_err(RecordError::read(&path))?;
+        let path = folder.join(SCRIPT);
+        let script = fs::read_to_string(&path).map_err(RecordError::read(&path))?;
         let reduced = fs::read_to_string(folder.join(names::REDUCED)).ok();
         let reduced = reduced.filter(|_| record.state == DefectState::Confirmed);
         let path = folder.join(RUNS);
@@ -104,7 +104,7 @@ impl RecordedDefect {
         let mut reader = csv::ReaderBuilder::new().flexible(true).from_reader(table.as_slice());
         let runs: Result<Vec<DefectRun>, csv::Error> = reader.deserialize().collect();
         let runs = runs.map_err(|error| RecordError::damaged(&path, error))?;
-        Ok(RecordedDefect { folder: folder.to_owned(), record, instance, reduced, runs })
+        Ok(RecordedDefect { folder: folder.to_owned(), record, script, reduced, runs })
     }
 }
 

@@ -1,4 +1,4 @@
-//! What a campaign writes, in the order in which it has to be written to survive a kill at any
+//! What a run writes, in the order in which it has to be written to survive a kill at any
 //! moment.
 
 mod evaluations;
@@ -7,7 +7,7 @@ mod generations;
 use std::collections::BTreeMap;
 use std::time::Instant;
 
-use super::Climbed;
+use super::ScreeningDetails;
 use super::beginning;
 use super::checkpoint::Checkpoint;
 use super::format::{
@@ -38,7 +38,7 @@ pub struct Recorder {
     log: ObservationLog,
     evaluations: Table<EvaluationRow>,
     generations: Table<GenerationRow>,
-    /// A run with a ladder has none, because it ends many generations a second.
+    /// A run with screening has none, because it ends many generations a second.
     populations: Option<Table<PopulationRow>>,
     traces: TraceStore,
     suspects: SuspectStore,
@@ -46,9 +46,9 @@ pub struct Recorder {
     scripts: ScriptLog,
     /// Where the rows of the current generation begin in `evaluations.csv`.
     generation_start: u64,
-    /// What the ladder added in that generation, by individual.
-    work: BTreeMap<u32, Climbed>,
-    has_ladder: bool,
+    /// What screening added in that generation, by script.
+    work: BTreeMap<u32, ScreeningDetails>,
+    screens: bool,
     has_columns_of_work: bool,
     /// When the last checkpoint was written.
     checkpointed: Option<Instant>,
@@ -111,20 +111,20 @@ impl Recorder {
     /// Opens the record as it is.
     pub(crate) fn open(directory: RunDirectory, config: &RunConfig) -> Result<Self, RecordError> {
         let observations = directory.path(names::OBSERVATIONS);
-        let further = match (config.ladder, config.has_columns_of_work()) {
+        let further = match (config.screens, config.has_columns_of_work()) {
             (false, _) => &[][..],
             (_, false) => &[beginning::WORK_COLUMN],
             (_, true) => &[beginning::WORK_COLUMN, "work_ratio", "counters"],
         };
         let evaluations = Table::with_columns(&directory.path(names::EVALUATIONS), further)?;
         Ok(Recorder {
-            has_ladder: config.ladder,
+            screens: config.screens,
             has_columns_of_work: config.has_columns_of_work(),
             work: BTreeMap::new(),
             checkpointed: None,
             log: ObservationLog::open(&observations.join(OBSERVATION_LOG))?,
             generations: Table::open(&directory.path(names::GENERATIONS))?,
-            populations: (!config.ladder)
+            populations: (!config.screens)
                 .then(|| Table::open(&directory.path(names::POPULATIONS)))
                 .transpose()?,
             traces: TraceStore::open(&observations.join(TRACES))?,
@@ -172,7 +172,7 @@ impl Recorder {
     }
 
     /// Records that the run breeds others than it bred before, from this generation and this
-    /// individual on.
+    /// script on.
     ///
     /// # Errors
     /// [`RecordError::Write`].

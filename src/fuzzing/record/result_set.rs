@@ -28,12 +28,12 @@ impl ResultSet {
         Ok(ResultSet { table, rows })
     }
 
-    /// What is there, by the individuals' numbers.
+    /// What is there, by the scripts' numbers.
     pub fn rows(&self) -> &BTreeMap<u32, ResultRow> {
         &self.rows
     }
 
-    /// Adds a row, unless its individual has one.
+    /// Adds a row, unless its script has one.
     ///
     /// # Errors
     /// [`RecordError::Write`].

@@ -9,11 +9,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::frame::{self, Place};
+use super::frame::{self, FrameSpan};
 use super::log::scan;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
-use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use msf_solvers::evaluate::evaluation::{BredScript, Origin, ScriptId};
 use msf_support::storage::file::AppendFile;
 use msf_support::storage::{RecordError, names};
 
@@ -26,7 +26,7 @@ const COMPRESSION_LEVEL: i32 = 3;
 /// Most bytes that a generation may be unpacked.
 const LARGEST_GENERATION: u64 = 1 << 30;
 
-/// The head of a frame. Its body is the compressed JSON of the generation's individuals.
+/// The head of a frame. Its body is the compressed JSON of the generation's scripts.
 #[derive(Serialize, Deserialize)]
 struct Head {
     generation: u32,
@@ -34,11 +34,11 @@ struct Head {
 
 #[derive(Serialize, Deserialize)]
 struct Record {
-    id: IndividualId,
+    id: ScriptId,
     slot: u32,
     origin: Origin,
     operator: String,
-    parents: Vec<IndividualId>,
+    parents: Vec<ScriptId>,
     /// Hexadecimal.
     fingerprint: String,
     script: String,
@@ -48,7 +48,7 @@ struct Record {
 #[derive(Debug)]
 pub(crate) struct ScriptLog {
     file: AppendFile,
-    places: BTreeMap<u32, Place>,
+    places: BTreeMap<u32, FrameSpan>,
 }
 
 impl ScriptLog {
@@ -76,7 +76,7 @@ impl ScriptLog {
             if let Some(Head { generation }) =
                 frame::decode(&bytes).and_then(|(head, ..)| serde_json::from_slice(head).ok())
             {
-                log.note(generation, Place { offset, length: bytes.len() });
+                log.note(generation, FrameSpan { offset, length: bytes.len() });
             }
             next = Some(offset + bytes.len() as u64);
         }
@@ -84,7 +84,7 @@ impl ScriptLog {
     }
 
     /// A generation that is bred again makes those behind it void.
-    fn note(&mut self, generation: u32, place: Place) {
+    fn note(&mut self, generation: u32, place: FrameSpan) {
         self.places.split_off(&generation);
         self.places.insert(generation, place);
     }
@@ -105,12 +105,12 @@ impl ScriptLog {
         Err(RecordError::damaged(self.file.path(), reason))
     }
 
-    /// The individuals of a generation; none if it is not recorded, or a script of it cannot be
+    /// The scripts of a generation; none if it is not recorded, or one of them cannot be
     /// read.
     pub(crate) fn generation(
         &self,
         generation: u32,
-    ) -> Result<Option<Vec<Arc<Individual>>>, RecordError> {
+    ) -> Result<Option<Vec<Arc<BredScript>>>, RecordError> {
         let Some(place) = self.places.get(&generation) else { return Ok(None) };
         let bytes = self.file.read_at(place.offset, place.length)?;
         let records = frame::decode(&bytes).and_then(|(_, body, _)| {
@@ -119,7 +119,7 @@ impl ScriptLog {
             serde_json::from_slice::<Vec<Record>>(&json).ok()
         });
         Ok(records.and_then(|records| {
-            records.into_iter().map(|record| record.individual(generation)).collect()
+            records.into_iter().map(|record| record.bred_script(generation)).collect()
         }))
     }
 
@@ -127,10 +127,9 @@ impl ScriptLog {
     pub(super) fn append(
         &mut self,
         generation: u32,
-        individuals: &[Arc<Individual>],
+        scripts: &[Arc<BredScript>],
     ) -> Result<(), RecordError> {
-        let records: Vec<Record> =
-            individuals.iter().map(|individual| Record::of(individual)).collect();
+        let records: Vec<Record> = scripts.iter().map(|bred| Record::of(bred)).collect();
         let damaged = |error| RecordError::damaged(self.file.path(), error);
         let head = serde_json::to_vec(&Head { generation }).map_err(damaged)?;
         let json = serde_json::to_vec(&records).map_err(damaged)?;
@@ -138,7 +137,7 @@ impl ScriptLog {
             .map_err(RecordError::write(self.file.path()))?;
         let (offset, bytes) = (self.file.length(), frame::encode(&head, &body));
         self.file.append(&bytes)?;
-        self.note(generation, Place { offset, length: bytes.len() });
+        self.note(generation, FrameSpan { offset, length: bytes.len() });
         Ok(())
     }
 
@@ -149,25 +148,25 @@ impl ScriptLog {
 }
 
 impl Record {
-    fn of(individual: &Individual) -> Self {
+    fn of(bred: &BredScript) -> Self {
         Record {
-            id: individual.id,
-            slot: individual.slot,
-            origin: individual.origin.clone(),
-            operator: individual.operator.clone(),
-            parents: individual.parents.clone(),
-            fingerprint: format!("{:032x}", individual.fingerprint),
+            id: bred.id,
+            slot: bred.slot,
+            origin: bred.origin.clone(),
+            operator: bred.operator.clone(),
+            parents: bred.parents.clone(),
+            fingerprint: format!("{:032x}", bred.fingerprint),
             // One that cannot be printed leaves a text that cannot be read.
-            script: individual.script.to_text(DIALECT).unwrap_or_else(|_| "(".to_owned()),
+            script: bred.script.to_text(DIALECT).unwrap_or_else(|_| "(".to_owned()),
         }
     }
 
-    fn individual(self, generation: u32) -> Option<Arc<Individual>> {
+    fn bred_script(self, generation: u32) -> Option<Arc<BredScript>> {
         let Record { id, slot, origin, operator, parents, fingerprint, script } = self;
         let script =
             parse(&script, FILE, &ParseOptions { dialect: Some(DIALECT) }).ok()?.compacted();
         let fingerprint = u128::from_str_radix(&fingerprint, 16).ok()?;
-        Some(Arc::new(Individual {
+        Some(Arc::new(BredScript {
             id,
             generation,
             slot,

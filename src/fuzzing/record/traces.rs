@@ -6,7 +6,7 @@ use msf_solvers::trace::Trace;
 use msf_support::storage::RecordError;
 use msf_support::storage::file::write_atomically;
 
-/// The folder of traces, one file per individual.
+/// The folder of traces, one file per script.
 #[derive(Debug)]
 pub struct TraceStore {
     folder: PathBuf,
@@ -23,7 +23,7 @@ impl TraceStore {
         self.folder.join(id.to_string())
     }
 
-    /// Keeps an individual's trace, so that it survives a power cut. On a local disk that takes 0.4
+    /// Keeps a script's trace, so that it survives a power cut. On a local disk that takes 0.4
     /// to 0.9 ms more than a plain write (traces of 4 KB to 2 MB), and the evaluation before it
     /// seconds.
     ///
@@ -33,7 +33,7 @@ impl TraceStore {
         write_atomically(&self.path(id), &trace.encode())
     }
 
-    /// An individual's trace, which has so many lines; `None` if it was not kept, or is damaged: it
+    /// A script's trace, which has so many lines; `None` if it was not kept, or is damaged: it
     /// can be made again.
     pub fn load(&self, id: u32, lines: u64) -> Option<Trace> {
         let path = self.path(id);

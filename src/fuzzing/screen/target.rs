@@ -1,4 +1,4 @@
-//! The target's run on the ladder: its answer, what its model is worth, and its count of work.
+//! The target's run in screening: its answer, what its model is worth, and its count of work.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -10,7 +10,7 @@ use msf_smt::semantics::evaluate;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::EvaluateError;
 use msf_solvers::evaluate::behaviour::work_in;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::written::{text_for, undecided_operator};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::{RunOptions, Solver, Watching};
@@ -47,7 +47,7 @@ impl TargetRun {
     }
 }
 
-/// How one run of the ladder is limited and observed.
+/// How one run in screening is limited and observed.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Step<'a> {
     /// CPU time.

@@ -1,9 +1,9 @@
 //! Multi-objective and single-objective search, and the archive of elites: pure functions on slices
 //! of objectives.
 //!
-//! Nothing here knows a script, a path, a clock or a process. Whoever calls numbers the individuals
-//! of one generation by position (*slot*); everything here answers with positions, and breaks every
-//! tie by the lower position, so that a run with the same evaluations is the same run.
+//! Nothing here knows a script's text, a path, a clock or a process. Whoever calls numbers the
+//! scripts of one generation by position (*slot*); everything here answers with positions, and
+//! breaks every tie by the lower position, so that a run with the same evaluations is the same run.
 
 pub(crate) mod corpus;
 pub(crate) mod design;

@@ -1,6 +1,6 @@
-//! The objectives of an individual, and the only place that knows which way each of them points.
+//! The objectives of a script, and the only place that knows which way each of them points.
 
-/// What was measured of an individual, in natural units and directions.
+/// What was measured of a script, in natural units and directions.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Measured {
     /// Target CPU seconds, clipped at the limit.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::design::{Blocks, Coverage, Crowded, Design, Probing, Scripts, Selection, Slowness};
 use super::single_objective::TIMINGS;
-use msf_solvers::evaluate::individual::Needs;
+use msf_solvers::evaluate::evaluation::Needs;
 
 /// One way to search. [`VARIANTS`] says what each is made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -178,15 +178,15 @@ impl Variant {
         self.design().scripts == Scripts::Stringbreak
     }
 
-    /// Whether it cannot run without the ladder of limits.
-    pub(crate) fn needs_ladder(self) -> bool {
+    /// Whether it cannot run without screening.
+    pub(crate) fn needs_screening(self) -> bool {
         self.takes_any_theory() || self.design().scripts == Scripts::Smallest
     }
 
-    /// Whether it gives most scripts up early: by the ladder, or else when the reference is slow.
+    /// Whether it gives most scripts up early: by screening, or else when the reference is slow.
     /// The others rank by Eq. 1, which needs both times in full.
     pub(crate) fn screens(self) -> bool {
-        self.needs_ladder() || self.design().scripts == Scripts::Diverse
+        self.needs_screening() || self.design().scripts == Scripts::Diverse
     }
 
     /// Whether its scripts are not the paper's. The fresh ones then come from a swarm, and

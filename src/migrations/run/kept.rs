@@ -6,17 +6,17 @@ use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
-use crate::fuzzing::campaign::Campaign;
 use crate::fuzzing::record::format::FrontRow;
 use crate::fuzzing::record::{
     read_defects, read_population, read_summary, read_suspects, suspect_path,
 };
+use crate::fuzzing::run::FuzzRun;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_support::storage::{RecordError, names, read_rows};
 
-/// What is left of a run's individuals.
+/// What is left of a run's scripts.
 pub(super) struct Kept {
     /// By fingerprint, so that a damaged file is nobody's script.
     pub(super) scripts: FxHashMap<u128, Script>,
@@ -30,13 +30,12 @@ impl Kept {
     /// Reads the run in `root`, which has made so many `evaluations`.
     pub(super) fn read(
         root: &Path,
-        campaign: &Campaign<'_>,
+        run: &FuzzRun<'_>,
         evaluations: usize,
     ) -> Result<Self, RecordError> {
         let parsed = |text: &str| {
             let mut script =
-                parse(text, "stored", &ParseOptions { dialect: Some(campaign.setup.dialect) })
-                    .ok()?;
+                parse(text, "stored", &ParseOptions { dialect: Some(run.setup.dialect) }).ok()?;
             // A suspect's file says its dialect.
             script.commands.retain(|command| !matches!(command, Command::Other(_)));
             Some(script.compacted())
@@ -45,7 +44,7 @@ impl Kept {
         let population = read_population(root).unwrap_or_default();
         let members: Vec<(u32, Script)> =
             population.iter().filter_map(|(id, path)| Some((*id, in_file(path)?))).collect();
-        let log = campaign.recorder.log();
+        let log = run.recorder.log();
         let is_sound = |(id, script): &(u32, Script)| {
             log.contains(canonical_hash(script)) && log.agrees([(*id, canonical_hash(script))])
         };
@@ -54,15 +53,13 @@ impl Kept {
         }) && members.iter().all(is_sound);
 
         let mut scripts: Vec<Script> =
-            campaign.setup.seeds.iter().map(|(_, script)| script.compacted()).collect();
+            run.setup.seeds.iter().map(|(_, script)| script.compacted()).collect();
         scripts.extend(
             read_suspects(root)?.iter().filter_map(|row| in_file(&suspect_path(root, row.id))),
         );
-        scripts.extend(read_defects(root)?.iter().filter_map(|defect| parsed(&defect.instance)));
+        scripts.extend(read_defects(root)?.iter().filter_map(|defect| parsed(&defect.script)));
         scripts.extend(members.into_iter().map(|(_, script)| script));
-        scripts.extend(
-            campaign.state.population.iter().map(|member| member.individual().script.clone()),
-        );
+        scripts.extend(run.state.population.iter().map(|member| member.bred().script.clone()));
         Ok(Kept {
             scripts: scripts.into_iter().map(|script| (canonical_hash(&script), script)).collect(),
             survivors: is_whole.then(|| population.into_keys().collect()),

@@ -6,14 +6,12 @@
 use std::path::Path;
 
 use super::resume::upgrade_checkpoint;
-use super::{mark, run_campaign};
-use crate::fuzzing::campaign::{
-    Campaign, CampaignError, Report, Setup, Source, StopReason, restore,
-};
+use super::{mark, run_with_candidates};
 use crate::fuzzing::record::format::{Aftermath, EvaluationRow, Summary};
 use crate::fuzzing::record::{
     OBSERVATION_LOG, ObservationLog, Recorder, copy_search, read_summary,
 };
+use crate::fuzzing::run::{FuzzRun, FuzzRunError, Report, Setup, Source, StopReason, restore};
 use msf_solvers::evaluate::runtime;
 use msf_support::storage::{RecordError, RunDirectory, names, read_rows};
 
@@ -29,11 +27,11 @@ pub(crate) fn replay(
         drop(recorder);
         return take_over(setup, log, &out);
     }
-    match run_campaign(Campaign::new(setup, recorder)) {
-        Err(CampaignError::Record(
+    match run_with_candidates(FuzzRun::new(setup, recorder)) {
+        Err(FuzzRunError::Record(
             RecordError::NotRecorded { .. } | RecordError::NoSimilarity { .. },
         )) if mark::lacks_scripts(&root)? => take_over(setup, log, &out),
-        ended => ended.map_err(CampaignError::into_cause),
+        ended => ended.map_err(FuzzRunError::into_cause),
     }
 }
 
@@ -77,14 +75,14 @@ fn take_over(setup: Setup<'_>, log: &ObservationLog, out: &Path) -> anyhow::Resu
         return Ok(Report { reason, summary });
     }
     // The run was killed before it wrote its results.
-    let directory = upgrade_checkpoint(setup, directory).map_err(CampaignError::into_cause)?;
+    let directory = upgrade_checkpoint(setup, directory).map_err(FuzzRunError::into_cause)?;
     let log = ObservationLog::read(&out.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
     let (mut recorder, checkpoint) = Recorder::reopen(directory, setup.config)?;
     let setup = Setup { source: Source::Replay(&log), ..setup };
     let state = restore::resumed(checkpoint?.as_ref(), &setup, &mut recorder);
     state
-        .and_then(|state| run_campaign(Campaign::in_state(setup, recorder, state)))
-        .map_err(CampaignError::into_cause)
+        .and_then(|state| run_with_candidates(FuzzRun::in_state(setup, recorder, state)))
+        .map_err(FuzzRunError::into_cause)
 }
 
 /// Whether the log has the evaluation of a row, with the same answers and the same t-score.

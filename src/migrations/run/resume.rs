@@ -9,79 +9,77 @@ use std::sync::Arc;
 
 use super::kept::Kept;
 use super::mark;
-use crate::fuzzing::campaign::population::{Contender, Known};
-use crate::fuzzing::campaign::scheduler::ranked;
-use crate::fuzzing::campaign::{
-    Campaign, CampaignError, Setup, Source, breeding, restore, statistics,
-};
 use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
 use crate::fuzzing::record::{Checkpoint, Recorder};
+use crate::fuzzing::run::population::{Contender, Known};
+use crate::fuzzing::run::scheduler::ranked;
+use crate::fuzzing::run::{FuzzRun, FuzzRunError, Setup, Source, breeding, restore, statistics};
 use crate::fuzzing::search::nsga2::Ranked;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::behaviour::Behaviour;
-use msf_solvers::evaluate::individual::{Evaluated, Individual, IndividualId, Origin};
+use msf_solvers::evaluate::evaluation::{BredScript, Evaluated, Origin, ScriptId};
 use msf_support::storage::{RecordError, RunDirectory, names, read_sound_rows};
 
 /// Moves the checkpoint of the run in `directory` behind its last evaluation, unless the ordinary
 /// loop can get there. It can be stopped and called again at any point.
 ///
 /// # Errors
-/// [`CampaignError`] if the record cannot be read or written, or is so damaged that going on would
+/// [`FuzzRunError`] if the record cannot be read or written, or is so damaged that going on would
 /// lose evaluations.
 pub(crate) fn upgrade_checkpoint(
     setup: Setup<'_>,
     directory: RunDirectory,
-) -> Result<RunDirectory, CampaignError> {
+) -> Result<RunDirectory, FuzzRunError> {
     let root = directory.root().to_owned();
     if !mark::lacks_scripts(&root)? {
         return Ok(directory);
     }
-    let mut campaign = Campaign::new(setup, Recorder::open(directory, setup.config)?);
+    let mut run = FuzzRun::new(setup, Recorder::open(directory, setup.config)?);
     let mut rows: Vec<EvaluationRow> = read_sound_rows(&root.join(names::EVALUATIONS))?;
     let recorded: Vec<GenerationRow> = read_sound_rows(&root.join(names::GENERATIONS))?;
     // The ordinary loop repairs damaged tables by beginning anew, which needs the scripts.
-    let can_begin_anew = campaign.can_repeat_next()?;
+    let can_begin_anew = run.can_repeat_next()?;
     let unrepairable = |name: &str| {
         let why = "it lacks what the rest of the run has, and the run's format keeps too few \
                    scripts to make that again; restore the file, or begin a new run with --known";
-        CampaignError::from(RecordError::damaged(&root.join(name), why))
+        FuzzRunError::from(RecordError::damaged(&root.join(name), why))
     };
     if let Ok(Some(checkpoint)) = Checkpoint::read(&root.join(names::CHECKPOINT)) {
-        match restore::state(&checkpoint, &campaign.setup, &mut campaign.recorder) {
-            Ok(state) => campaign.state = state,
-            Err(CampaignError::Checkpoint(_)) => {}
+        match restore::state(&checkpoint, &run.setup, &mut run.recorder) {
+            Ok(state) => run.state = state,
+            Err(FuzzRunError::Checkpoint(_)) => {}
             Err(error) => return Err(error),
         }
     }
-    let (first, all) = (campaign.state.next_generation(), rows.len());
+    let (first, all) = (run.state.next_generation(), rows.len());
     rows.retain(|row| row.generation >= first);
-    let ended = campaign.recorder.log().last_generation().map_or(0, |last| last + 1).max(first);
+    let ended = run.recorder.log().last_generation().map_or(0, |last| last + 1).max(first);
     let last = rows.last().map(|row| row.generation).max(recorded.last().map(|row| row.generation));
-    let is_cut = ((all - rows.len()) as u64) < campaign.state.totals.evaluations
+    let is_cut = ((all - rows.len()) as u64) < run.state.totals.evaluations
         || last.map_or(0, |last| last + 1) < ended;
     if is_cut || (recorded.len() as u32) < first {
         let table = if is_cut { names::EVALUATIONS } else { names::GENERATIONS };
         return if can_begin_anew {
-            Ok(campaign.recorder.into_directory())
+            Ok(run.recorder.into_directory())
         } else {
             Err(unrepairable(table))
         };
     }
     let Some(last) = last.filter(|last| *last >= first) else {
-        return Ok(campaign.recorder.into_directory());
+        return Ok(run.recorder.into_directory());
     };
-    campaign.take_in_lessons()?;
+    run.take_in_lessons()?;
     let may_repeat = matches!(setup.source, Source::Solvers { .. })
-        && (last == first || campaign.recorder.scripts().has(first));
-    if may_repeat && campaign.can_repeat_next()? {
-        return Ok(campaign.recorder.into_directory());
+        && (last == first || run.recorder.scripts().has(first));
+    if may_repeat && run.can_repeat_next()? {
+        return Ok(run.recorder.into_directory());
     }
-    let kept = Kept::read(&root, &campaign, all)?;
-    let Some(evaluations) = campaign.evaluations(&rows, &kept)? else {
+    let kept = Kept::read(&root, &run, all)?;
+    let Some(evaluations) = run.evaluations(&rows, &kept)? else {
         // With a checkpoint, no more than the unfinished generation is at stake.
         let is_safe = last == first || can_begin_anew;
         return if is_safe {
-            Ok(campaign.recorder.into_directory())
+            Ok(run.recorder.into_directory())
         } else {
             Err(unrepairable("observations/log"))
         };
@@ -97,29 +95,29 @@ pub(crate) fn upgrade_checkpoint(
         let has_row = recorded.iter().any(|row| row.generation == generation);
         let of_it = evaluations.iter().filter(|(_, row)| row.generation == generation).cloned();
         if generation > first {
-            campaign.take_in_lessons()?;
+            run.take_in_lessons()?;
         }
         let (offspring, rows): (_, Vec<_>) = of_it.unzip();
-        campaign.close(offspring, &rows, &kept, has_row)?;
+        run.close(offspring, &rows, &kept, has_row)?;
     }
-    campaign.recorder.checkpoint(&restore::checkpoint(&campaign.state))?;
-    Ok(campaign.recorder.into_directory())
+    run.recorder.checkpoint(&restore::checkpoint(&run.state))?;
+    Ok(run.recorder.into_directory())
 }
 
-impl Campaign<'_> {
+impl FuzzRun<'_> {
     /// Takes in what the run learned before its next generation.
-    fn take_in_lessons(&mut self) -> Result<(), CampaignError> {
+    fn take_in_lessons(&mut self) -> Result<(), FuzzRunError> {
         let next = self.state.next_generation();
         let lessons = self.recorder.lessons().iter().filter(|lesson| lesson.generation == next);
         lessons.cloned().collect::<Vec<_>>().iter().try_for_each(|lesson| self.take_in(lesson))
     }
 
     /// Whether the scripts of the next generation are recorded, or are those that are bred today.
-    fn can_repeat_next(&self) -> Result<bool, CampaignError> {
+    fn can_repeat_next(&self) -> Result<bool, FuzzRunError> {
         let recorded = self.recorder.scripts().generation(self.state.next_generation())?;
-        let individuals = recorded
+        let scripts = recorded
             .unwrap_or_else(|| breeding::generation(&self.setup, &self.preset, &self.state));
-        let pairs = individuals.iter().map(|each| (each.id.0, each.fingerprint));
+        let pairs = scripts.iter().map(|each| (each.id.0, each.fingerprint));
         Ok(self.recorder.log().agrees(pairs))
     }
 
@@ -129,17 +127,16 @@ impl Campaign<'_> {
         &self,
         rows: &[EvaluationRow],
         kept: &Kept,
-    ) -> Result<Option<Vec<(Known, EvaluationRow)>>, CampaignError> {
+    ) -> Result<Option<Vec<(Known, EvaluationRow)>>, FuzzRunError> {
         let mut found = Vec::new();
         for row in rows {
-            let Some(mut individual) = individual(row) else { return Ok(None) };
-            let Some(recorded) = self.recorder.log().find(individual.fingerprint)? else {
+            let Some(mut bred) = bred_script(row) else { return Ok(None) };
+            let Some(recorded) = self.recorder.log().find(bred.fingerprint)? else {
                 return Ok(None);
             };
-            individual.script =
-                kept.scripts.get(&individual.fingerprint).cloned().unwrap_or_default();
+            bred.script = kept.scripts.get(&bred.fingerprint).cloned().unwrap_or_default();
             let evaluated =
-                Evaluated::new(Arc::new(individual), recorded.observation, self.setup.config.limit);
+                Evaluated::new(Arc::new(bred), recorded.observation, self.setup.config.limit);
             let evaluated = Evaluated { complexity: row.complexity, ..evaluated };
             found.push((
                 Known::new(evaluated, recorded.trace_lines, Behaviour::default()),
@@ -156,7 +153,7 @@ impl Campaign<'_> {
         rows: &[EvaluationRow],
         kept: &Kept,
         has_row: bool,
-    ) -> Result<(), CampaignError> {
+    ) -> Result<(), FuzzRunError> {
         let (config, generation) = (self.setup.config, self.state.next_generation());
         for known in &offspring {
             self.state.totals.count(&known.evaluated);
@@ -192,9 +189,9 @@ impl Campaign<'_> {
         let objectives: Vec<_> = contenders.iter().map(point).collect();
         let mut ranked = ranked(&objectives, &[]);
         let may_survive = |index: &usize| {
-            let individual = &contenders[*index].known.evaluated.individual;
-            kept.scripts.contains_key(&individual.fingerprint)
-                && kept.survivors.as_ref().is_none_or(|ids| ids.contains(&individual.id.0))
+            let bred = &contenders[*index].known.evaluated.bred;
+            kept.scripts.contains_key(&bred.fingerprint)
+                && kept.survivors.as_ref().is_none_or(|ids| ids.contains(&bred.id.0))
         };
         let mut best: Vec<usize> = (0..contenders.len()).filter(may_survive).collect();
         best.sort_by_key(|&index| ranked[index].rank);
@@ -206,8 +203,8 @@ impl Campaign<'_> {
     }
 }
 
-/// The individual of a row, without its script; none if the row is damaged.
-fn individual(row: &EvaluationRow) -> Option<Individual> {
+/// The script of a row, without its commands; none if the row is damaged.
+fn bred_script(row: &EvaluationRow) -> Option<BredScript> {
     let origins = [
         Origin::Seed(row.seed_file.clone()),
         Origin::Generated,
@@ -215,8 +212,8 @@ fn individual(row: &EvaluationRow) -> Option<Individual> {
         Origin::Mutation,
         Origin::CrossoverMutation,
     ];
-    Some(Individual {
-        id: IndividualId(row.id),
+    Some(BredScript {
+        id: ScriptId(row.id),
         generation: row.generation,
         slot: row.slot,
         script: Script::new(),
@@ -225,7 +222,7 @@ fn individual(row: &EvaluationRow) -> Option<Individual> {
         parents: row
             .parents
             .split_whitespace()
-            .map(|id| id.parse().ok().map(IndividualId))
+            .map(|id| id.parse().ok().map(ScriptId))
             .collect::<Option<_>>()?,
         fingerprint: u128::from_str_radix(&row.fingerprint, 16).ok()?,
     })

@@ -85,7 +85,7 @@ fn render_table(shown: Vec<&Suspicion<'_>>) -> Markup {
             Cell::number(&format!("{bound}{}", grouped(it.ratio(), 0)), it.ratio())
         })
         .column("answers", |it| Cell::tight(&[it.target.answer, it.reference.answer].join(" / ")))
-        .column("assertions", |it| Cell::count(smt::assertions(&it.defect.instance) as u64))
+        .column("assertions", |it| Cell::count(smt::assertions(&it.defect.script) as u64))
         .column("complexity", |it| measure(it, |row| row.complexity))
         .column("size [B]", |it| measure(it, |row| row.bytes))
         .column("generation", |it| Cell::count(it.defect.record.generation.into()))
@@ -103,7 +103,7 @@ fn time(timing: &Timing<'_>) -> String {
     format!("{bound}{}", short(if is_timeout(timing) { timing.limit } else { timing.seconds }))
 }
 
-/// How an individual came to be: the operators from its first ancestor on, along the parent with
+/// How a script came to be: the operators from its first ancestor on, along the parent with
 /// the highest t-score.
 fn lineage(run: &Run, id: u32) -> String {
     let mut steps: Vec<String> = Vec::new();
@@ -129,7 +129,7 @@ fn lineage(run: &Run, id: u32) -> String {
     chain.collect::<Vec<_>>().join(" \u{2192} ")
 }
 
-/// What unfolds below a row: the instance and the commands.
+/// What unfolds below a row: the script and the commands.
 fn below(one: &Suspicion<'_>) -> Markup {
     let record = &one.defect.record;
     html! {
@@ -144,7 +144,7 @@ fn below(one: &Suspicion<'_>) -> Markup {
                 (copyable("smt", smt::highlight(reduced)))
                 p.quiet { "As it was found:" }
             }
-            (copyable("smt", smt::highlight(&one.defect.instance)))
+            (copyable("smt", smt::highlight(&one.defect.script)))
             (copyable("shell", commands(one)))
         }
     }
@@ -166,7 +166,7 @@ pub(super) fn copyable(class: &str, text: impl Render) -> Markup {
 
 fn commands(one: &Suspicion<'_>) -> String {
     let file = if one.defect.reduced.is_some() { names::REDUCED } else { "instance.smt2" };
-    let instance = quote(&one.defect.folder.join(file).display().to_string());
+    let script = quote(&one.defect.folder.join(file).display().to_string());
     let config = &one.run.config;
     let mut out = String::new();
     let solvers = one.run.environment.as_ref().map(|environment| &environment.solvers);
@@ -174,7 +174,7 @@ fn commands(one: &Suspicion<'_>) -> String {
         .resolved
         .as_ref()
         .map(|resolved| (resolved.target_dialect, resolved.reference_dialect));
-    let mut read = instance.clone();
+    let mut read = script.clone();
     // The record has the dialect of the first reference only, so `evaluate` is the command for any
     // of several.
     let has_several = !one.run.config.further_references.is_empty();
@@ -186,7 +186,7 @@ fn commands(one: &Suspicion<'_>) -> String {
         {
             read = "reference.smt2".into();
             let _ = writeln!(out, "# the reference reads {other}, the script is in {own}");
-            let _ = writeln!(out, "mulstringfuzz convert --dialect {other} {instance} > {read}");
+            let _ = writeln!(out, "mulstringfuzz convert --dialect {other} {script} > {read}");
         }
         let _ = writeln!(
             out,
@@ -213,13 +213,13 @@ fn commands(one: &Suspicion<'_>) -> String {
         );
     }
     if reference == model_search::NAME {
-        let _ = writeln!(out, "mulstringfuzz eval --search {instance}");
+        let _ = writeln!(out, "mulstringfuzz eval --search {script}");
         return out;
     }
     let _ = writeln!(out, "# both, timed as the search does");
     let _ = writeln!(
         out,
-        "mulstringfuzz evaluate --no-coverage --target {} --reference {} --limit {}ms {instance}",
+        "mulstringfuzz evaluate --no-coverage --target {} --reference {} --limit {}ms {script}",
         quote(&config.target),
         quote(reference),
         config.limit.as_millis()

@@ -10,9 +10,9 @@ use super::findings::render_file;
 use super::rerun::link_to;
 use super::smt;
 use crate::defects::explain::FLAME_GRAPH;
-use crate::defects::reports::Fold;
+use crate::defects::reports::Doubt;
 use crate::defects::reports::growth::PROGRAM;
-use crate::defects::reports::rank::split_folded;
+use crate::defects::reports::rank::split_ranked_last;
 use crate::defects::reports::severity::Class;
 use crate::defects::store::views::{ISSUE, REPORT};
 use crate::report::causes::{self, Reported};
@@ -58,7 +58,7 @@ pub(super) fn render(study: &Study, found: &[Vec<Reported<'_>>], page: &Path) ->
         }
     };
 
-    let (shown, _) = split_folded(found, |cause| cause[0].fold());
+    let (shown, _) = split_ranked_last(found, |cause| cause[0].doubt());
     let (shown, last) = found.split_at(shown.len());
     let (worst, rest) = shown.split_at(shown.len().min(UNFOLDED));
     let open: Vec<_> = causes::unconfirmed(study).map(|it| vec![it]).collect();
@@ -77,9 +77,9 @@ pub(super) fn render(study: &Study, found: &[Vec<Reported<'_>>], page: &Path) ->
             (articles(worst))
         }
         (fold(html! { b { (counted(rest.len(), "more defect")) } }, rest))
-        @for causes in last.chunk_by(|one, other| one[0].fold() == other[0].fold()) {
+        @for causes in last.chunk_by(|one, other| one[0].doubt() == other[0].doubt()) {
             @let count = counted(causes.len(), "defect");
-            @let reason = causes[0][0].fold().map_or("", Fold::reason);
+            @let reason = causes[0][0].doubt().map_or("", Doubt::reason);
             (fold(html! { (count) " ranked last, because " (reason) }, causes))
         }
         @let count = counted(open.len(), "possible cause");
@@ -161,8 +161,8 @@ fn render_facts(cause: &[Reported<'_>]) -> Markup {
                 "The target is stuck in " code { (function) } ". "
             }
             @if let Some(triaged) = triaged { (behaviour(triaged)) " " }
-            @if let Some(fold) = cause[0].fold() {
-                "It is ranked last, because " (fold.reason()) ". "
+            @if let Some(doubt) = cause[0].doubt() {
+                "It is ranked last, because " (doubt.reason()) ". "
             }
             "Seen in " (counted(scripts, "script")) "."
             @if let Some(like) = triaged.and_then(|it| it.like.as_ref()) {

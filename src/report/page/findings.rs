@@ -72,7 +72,7 @@ fn below(finding: &Finding) -> Markup {
     html! {
         details {
             summary { "script and evidence" }
-            (render_file(finding.instance.as_deref()))
+            (render_file(finding.script.as_deref()))
             @if !evidence.is_empty() { (copyable("shell", evidence.join("\n"))) }
         }
     }

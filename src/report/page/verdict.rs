@@ -199,13 +199,17 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
 
 fn limits(run: &Run) -> String {
     let config = &run.config;
-    describe_limits(config.limit, config.rungs().map(|rungs| rungs.last), config.population)
+    describe_limits(
+        config.limit,
+        config.screening_limits().map(|limits| limits.last),
+        config.population,
+    )
 }
 
-/// A ladder stops most solver runs before `limit`, and its generations exceed the population.
-fn describe_limits(limit: Duration, last_rung: Option<Duration>, population: u32) -> String {
+/// Screening stops most solver runs before `limit`, and its generations exceed the population.
+fn describe_limits(limit: Duration, last_limit: Option<Duration>, population: u32) -> String {
     let limit = short(limit.as_secs_f64());
-    match last_rung {
+    match last_limit {
         None => format!("{limit} s of CPU time, {population} scripts per generation"),
         Some(last) => format!(
             "{limit} s of CPU time (screening stops at {} s), a population of {population}",
@@ -401,7 +405,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_step_of_a_ladder_is_not_given_as_the_limit() {
+    fn the_last_step_of_screening_is_not_given_as_the_limit() {
         let limit = Duration::from_secs(5);
 
         assert_eq!(describe_limits(limit, None, 40), "5 s of CPU time, 40 scripts per generation");

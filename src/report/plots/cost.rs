@@ -16,11 +16,11 @@ const ROW: f64 = 34.0;
 /// CPU seconds of an arm's solver runs: target, reference, observed.
 fn parts(arm: &Arm) -> [f64; 3] {
     let of_run = |run: &crate::report::study::Run| {
-        let (sums, has_ladder) = (run.sums, run.config.ladder);
+        let (sums, screens) = (run.sums, run.config.screens);
         let rest = (sums.solver_seconds - sums.target_seconds - sums.reference_seconds).max(0.0);
         // A row has the run of one reference. Without an instrumented target, the rest is that of
         // the others.
-        let others = if has_ladder && run.total_lines().is_none() { rest } else { 0.0 };
+        let others = if screens && run.total_lines().is_none() { rest } else { 0.0 };
         [sums.target_seconds, sums.reference_seconds + others, rest - others]
     };
     arm.runs

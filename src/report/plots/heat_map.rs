@@ -1,4 +1,4 @@
-//! Instances against solvers, as a heat map.
+//! Scripts against solvers, as a heat map.
 
 use crate::defects::matrix::{Matrix, Row, Verdict};
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
@@ -9,7 +9,7 @@ use crate::report::figure::{Columns, Data, Figure};
 
 /// A cell's width and height, figure units.
 const CELL: (f64, f64) = (92.0, 26.0);
-/// Instances that are drawn. The picture of 10,000 would take gigabytes.
+/// Scripts that are drawn. The picture of 10,000 would take gigabytes.
 const MOST_ROWS: usize = 200;
 /// What takes less CPU time than this looks as if it took none, seconds.
 const LEAST_SECONDS: f64 = 0.01;
@@ -38,7 +38,7 @@ pub(in crate::report) fn heat_map(matrix: &Matrix) -> Figure {
     }
 }
 
-/// Of too many instances, those on which a solver is bad come first.
+/// Of too many scripts, those on which a solver is bad come first.
 fn choose_rows(matrix: &Matrix) -> Vec<&Row> {
     let mut rows: Vec<&Row> = matrix.rows.iter().collect();
     if rows.len() > MOST_ROWS {
@@ -50,7 +50,7 @@ fn choose_rows(matrix: &Matrix) -> Vec<&Row> {
 
 fn draw(matrix: &Matrix) -> Drawing {
     let rows = choose_rows(matrix);
-    let names = rows.iter().map(|row| text_width(&row.instance, LETTER)).fold(0.0, f64::max) + 16.0;
+    let names = rows.iter().map(|row| text_width(&row.name, LETTER)).fold(0.0, f64::max) + 16.0;
     let top = 40.0;
     let width = names + CELL.0 * matrix.solvers.len() as f64 + 10.0;
     let canvas = Canvas::new(width, top + CELL.1 * rows.len() as f64 + 34.0);
@@ -65,7 +65,7 @@ fn draw(matrix: &Matrix) -> Drawing {
         let y = top + CELL.1 * number as f64;
         canvas.text(
             (names - 8.0, y + CELL.1 / 2.0 + 4.0),
-            row.instance.clone(),
+            row.name.clone(),
             LETTER,
             Align::End,
             Ink::Text,
@@ -116,7 +116,7 @@ fn data(matrix: &Matrix) -> Data {
         row.cells.iter().zip(&matrix.solvers).map(move |(cell, solver)| (row, solver, cell))
     });
     Columns::of(cells)
-        .store("instance", |(row, ..)| &row.instance)
+        .store("instance", |(row, ..)| &row.name)
         .store("solver", |(_, solver, _)| solver)
         .store("result", |(.., cell)| cell.result)
         .store("seconds", |(.., cell)| format!("{:.6}", cell.seconds))

@@ -9,7 +9,7 @@ use crate::report::figure::scale::{Scale, grouped, short};
 use crate::report::figure::{Data, Figure};
 use crate::report::series::{Thinned, thin};
 use crate::report::study::{Run, Study, disagree};
-use msf_solvers::evaluate::individual::SKIPPED;
+use msf_solvers::evaluate::evaluation::SKIPPED;
 
 /// Light points that a plot holds.
 const MOST_POINTS: usize = 4000;
@@ -166,7 +166,7 @@ fn draw_guides(chart: &Chart, scale: Scale, study: &Study) {
 pub(in crate::report) struct Contradiction {
     /// The run's label.
     pub(in crate::report) run: String,
-    /// The individual.
+    /// The script's number.
     pub(in crate::report) id: u32,
     /// What the target and the reference answered.
     pub(in crate::report) answers: (String, String),
@@ -189,7 +189,7 @@ impl Contradiction {
     }
 }
 
-/// All contradictions among the evaluations and the result sets, each instance once.
+/// All contradictions among the evaluations and the result sets, each script once.
 pub(in crate::report) fn contradictions(study: &Study) -> Vec<Contradiction> {
     let mut found: Vec<Contradiction> = Vec::new();
     for run in study.runs() {

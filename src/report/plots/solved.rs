@@ -9,7 +9,7 @@ use crate::report::figure::scale::{Layout, Scale, short};
 use crate::report::figure::{Columns, Data, Figure};
 use crate::report::series::{cactus, cdf, cdf_line};
 use crate::report::study::{Arm, Member, Run, Study};
-use msf_solvers::evaluate::individual::SKIPPED;
+use msf_solvers::evaluate::evaluation::SKIPPED;
 use msf_support::number::counted;
 
 /// The result sets of an arm's runs, pooled, and the longest limit at which they were measured.
@@ -51,7 +51,7 @@ fn lack(pools: &[Pool]) -> Option<String> {
 
 /// What a reader must know of the times of a search that gives scripts up early.
 pub(in crate::report) fn given_up(study: &Study) -> &'static str {
-    if study.runs().any(|run| run.config.ladder) {
+    if study.runs().any(|run| run.config.screens) {
         "The search stops most solver runs early, and these count as unsolved. Its times may lack \
          a solver's start, and plots of both solvers have only the scripts that both ran."
     } else if study.runs().any(|run| run.config.variant.screens()) {

@@ -1,7 +1,7 @@
-//! Distributions of solving times, in which an instance that was not solved counts too.
+//! Distributions of solving times, in which a script that was not solved counts too.
 
 /// The cumulative distribution of solving times, as in the paper's Fig. 3: the share of all `count`
-/// instances that were solved within a time. `solved` are the times of those that were; the rest
+/// scripts that were solved within a time. `solved` are the times of those that were; the rest
 /// makes the curve end below 1. A step function: (time, the share from there on), with one corner
 /// for each time.
 pub fn cdf(solved: &[f64], count: usize) -> Vec<(f64, f64)> {
@@ -30,7 +30,7 @@ pub(crate) fn cdf_line(corners: &[(f64, f64)], start: f64, end: f64) -> Vec<(f64
     line
 }
 
-/// The cactus plot's points: (n, the time within which n instances were solved, each for itself).
+/// The cactus plot's points: (n, the time within which n scripts were solved, each for itself).
 pub fn cactus(solved: &[f64]) -> Vec<(f64, f64)> {
     let mut times = solved.to_vec();
     times.sort_by(f64::total_cmp);
@@ -43,7 +43,7 @@ mod tests {
 
     #[test]
     fn timeouts_keep_the_distribution_below_one() {
-        // Five instances: two are solved at 0.5 s, one at 2 s, two are not.
+        // Five scripts: two are solved at 0.5 s, one at 2 s, two are not.
         assert_eq!(cdf(&[2.0, 0.5, 0.5], 5), [(0.5, 0.4), (2.0, 0.6)]);
         assert_eq!(cdf(&[], 3), []);
     }

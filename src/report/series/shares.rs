@@ -15,7 +15,7 @@ pub(in crate::report) fn shares(populations: &[PopulationRow], causes: &[Counted
         let shares = all.entry(members[0].generation).or_default();
         for member in members {
             let own: Vec<_> =
-                causes.iter().filter(|cause| cause.individuals.contains(&member.id)).collect();
+                causes.iter().filter(|cause| cause.script_ids.contains(&member.id)).collect();
             for cause in &own {
                 *shares.entry(cause.name.clone()).or_default() +=
                     100.0 / (members.len() * own.len()) as f64;
@@ -33,8 +33,8 @@ mod tests {
     fn a_member_with_two_causes_counts_half_for_each() {
         let cause = |name: &str, ids: [u32; 2]| CountedCause {
             name: name.into(),
-            witness: String::new(),
-            individuals: ids.into(),
+            reduced: String::new(),
+            script_ids: ids.into(),
         };
         let rows = [(0, 0), (0, 1), (1, 2), (1, 3)]
             .map(|(generation, id)| PopulationRow { generation, id });

@@ -34,7 +34,7 @@ pub(super) struct Evaluations {
 }
 
 impl Evaluations {
-    /// Reads the table once. The rows of the `wanted` individuals are kept.
+    /// Reads the table once. The rows of the `wanted` scripts are kept.
     pub(super) fn read(path: &Path, wanted: &BTreeSet<u32>) -> Result<Self, RecordError> {
         Self::of(each_row(path)?, wanted, MOST_SAMPLED)
     }

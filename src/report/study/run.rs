@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use super::evaluations::{Evaluations, Sums, is_sampled};
-use super::instance_in;
+use super::script_in;
 use super::triaged::Triaged;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::reports::CauseReport;
@@ -47,7 +47,7 @@ pub struct Run {
     pub generations: Vec<GenerationRow>,
     /// The Pareto front of the final population; empty while the run is not finished.
     pub front: Vec<FrontRow>,
-    /// The population's individuals (the last recorded one while the run is not finished), by
+    /// The population's scripts (the last recorded one while the run is not finished), by
     /// number.
     pub members: Vec<u32>,
     /// Members of the final population, run again at a higher limit; empty if nobody did.
@@ -88,8 +88,8 @@ pub struct Run {
 pub struct Finding {
     /// What is said of it.
     pub defect: Defect,
-    /// Its smallest instance; none if its folder does not have it any more.
-    pub instance: Option<String>,
+    /// Its smallest script; none if its folder does not have it any more.
+    pub script: Option<String>,
 }
 
 /// A member of a run's result set, with its times at the highest limit at which they were measured.
@@ -191,7 +191,7 @@ impl Run {
         })
     }
 
-    /// The evaluation of an individual.
+    /// The evaluation of a script.
     pub fn evaluation(&self, id: u32) -> Option<&EvaluationRow> {
         self.by_id.get(&id).map(|index| &self.evaluations[*index])
     }
@@ -201,9 +201,9 @@ impl Run {
         self.evaluations.iter().filter(|row| is_sampled(row, self.stride))
     }
 
-    /// CPU seconds of a timing run; with a ladder, of its last step.
+    /// CPU seconds of a timing run; with screening, of its last step.
     pub fn limit_seconds(&self) -> f64 {
-        self.config.rungs().map_or(self.config.limit, |rungs| rungs.last).as_secs_f64()
+        self.config.screening_limits().map_or(self.config.limit, |limits| limits.last).as_secs_f64()
     }
 
     /// CPU seconds that the search paid for so far.
@@ -222,7 +222,7 @@ impl Run {
         all.max(self.solver_seconds())
     }
 
-    /// Lines that any individual covered so far; none without counts.
+    /// Lines that any script covered so far; none without counts.
     pub fn total_lines(&self) -> Option<u64> {
         let last = self.generations.last().map(|row| row.total_lines);
         self.summary.as_ref().map_or(last, |summary| summary.total_lines).filter(|lines| *lines > 0)
@@ -246,8 +246,8 @@ impl Run {
         if !self.is_measured() {
             let rows = self.members.iter().filter_map(|id| self.evaluation(*id));
             let member = |row: &EvaluationRow| {
-                // The ladder stops a run early by its limit of work, or where no reference answers.
-                let is_stopped = self.config.ladder && row.target_result == Answer::Timeout.name();
+                // Screening stops a run early by its limit of work, or where no reference answers.
+                let is_stopped = self.config.screens && row.target_result == Answer::Timeout.name();
                 Member::of_search(
                     row,
                     self.limit_seconds().min(if is_stopped {
@@ -322,8 +322,8 @@ fn findings(folder: &Path) -> Result<Option<Vec<Finding>>, ReportError> {
         return Ok(None);
     };
     let read = |defect: Defect| {
-        let instance = instance_in(&defect.folder(folder), hunt_names::REDUCED);
-        Finding { defect, instance }
+        let script = script_in(&defect.folder(folder), hunt_names::REDUCED);
+        Finding { defect, script }
     };
     Ok(Some(outcome.defects.into_iter().map(read).collect()))
 }

@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use super::instance_in;
+use super::script_in;
 use serde::Deserialize;
 
 use crate::defects::reports::severity::Class;
-use crate::defects::store::views::{CLUSTERS, INSTANCE, JSON};
+use crate::defects::store::views::{CLUSTERS, JSON, SCRIPT};
 use crate::report::error::ReportError;
 use msf_support::storage::{RecordError, read_json};
 
@@ -16,7 +16,7 @@ use msf_support::storage::{RecordError, read_json};
 pub struct Triaged {
     /// The distinct defects, the worst first.
     pub defects: Vec<Distinct>,
-    /// The instances that are in none of them.
+    /// The scripts that are in none of them.
     pub dropped: Vec<Dropped>,
     /// Why it was stopped before its end, if it was.
     pub stopped: Option<String>,
@@ -27,8 +27,9 @@ pub struct Triaged {
 pub struct Distinct {
     pub number: usize,
     pub severity: Severity,
-    /// The reduced instance as the target reads it.
-    pub instance: String,
+    /// The reduced script as the target reads it.
+    #[serde(rename = "instance")]
+    pub script: String,
     pub members: Vec<Member>,
     #[serde(default)]
     pub like: Option<Like>,
@@ -38,16 +39,17 @@ pub struct Distinct {
     pub not_confirmed: Option<serde::de::IgnoredAny>,
     #[serde(default)]
     pub confirmed_by_run: bool,
-    /// The instance as it was found; none if its folder does not have it any more.
+    /// The script as it was found; none if its folder does not have it any more.
     #[serde(skip)]
     pub found: Option<String>,
 }
 
-/// An instance that is in no defect.
+/// A script that is in no defect.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 pub struct Dropped {
     /// Its name.
-    pub instance: String,
+    #[serde(rename = "instance")]
+    pub name: String,
     /// Why.
     pub reason: String,
 }
@@ -60,7 +62,7 @@ pub struct Severity {
     pub complexity: u64,
 }
 
-/// An instance that is a defect.
+/// A script that is a defect.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 pub struct Member {
     pub name: String,
@@ -90,12 +92,12 @@ impl Triaged {
         let Some(mut triaged) = Triaged::list(folder)? else { return Ok(None) };
         for defect in &mut triaged.defects {
             let cluster = folder.join(CLUSTERS).join(format!("{:03}", defect.number));
-            defect.found = instance_in(&cluster, INSTANCE);
+            defect.found = script_in(&cluster, SCRIPT);
         }
         Ok(Some(triaged))
     }
 
-    /// The same without the instances as they were found.
+    /// The same without the scripts as they were found.
     ///
     /// # Errors
     /// [`RecordError`] if the list is damaged or unreadable.

@@ -151,7 +151,7 @@ fn there_are_at_most_nine_folders_and_each_uses_only_those_above_it() {
 
 #[test]
 fn within_a_folder_a_module_uses_only_those_above_it() {
-    for folder in ["smt", "solvers", "defects", "fuzzing", "commands", "fuzzing/campaign"] {
+    for folder in ["smt", "solvers", "defects", "fuzzing", "commands", "fuzzing/run"] {
         let parent: Vec<&str> = folder.split('/').collect();
         assert_eq!(uses_from_below(&parent, &format!("{folder}.rs")), Vec::<String>::new());
     }
@@ -164,7 +164,7 @@ const READERS_OF_OLD_FOLDERS: [(&str, &str); 6] = [
         "commands/cmd/experiment.rs",
         "experiments with plants, which had no plan, and built-in ones that have changed",
     ),
-    ("commands/job/fuzz/campaign.rs", "resumes and replays runs of formats 1 and 2"),
+    ("commands/job/fuzz/start.rs", "resumes and replays runs of formats 1 and 2"),
     ("defects/store/import.rs", "candidates that a release kept as folders"),
     ("fuzzing/record/beginning.rs", "screening.toml"),
     (
@@ -439,7 +439,7 @@ fn main_stays_short_and_every_file_says_what_it_is() {
 
 /// In "The way of one script", each `function()` stands behind the path of its file.
 #[test]
-fn every_function_on_the_way_of_one_instance_is_in_its_file() {
+fn every_function_on_the_way_of_one_script_is_in_its_file() {
     let text = fs::read_to_string(root().join("ARCHITECTURE.md")).expect("ARCHITECTURE.md");
     let way = text.split("\n## The way of one script\n").nth(1).expect("the section");
     let way = way.split("\n## ").next().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Seeds: a user's script as campaigns want it.
+//! Seeds: a user's script as searches want it.
 
 use rustc_hash::FxHashMap;
 

@@ -1,4 +1,4 @@
-//! STORM: instances that one known assignment satisfies, so that a solver's `unsat` is wrong
+//! STORM: scripts that one known assignment satisfies, so that a solver's `unsat` is wrong
 //! (Algorithm 1).
 //!
 //! What is true of a sub-formula of the seed is given by whoever knows it, such as our own
@@ -25,7 +25,7 @@ pub struct Bounds {
     /// `D_max`: the deepest nesting of connectives in a formula of the pools; predicates have
     /// depth 0. An assertion that negates a false formula is one level deeper, as in the paper.
     pub depth: u32,
-    /// `A_max`: the most assertions of an instance, at least 1.
+    /// `A_max`: the most assertions of a script, at least 1.
     pub assertions: u32,
 }
 
@@ -42,9 +42,9 @@ pub fn constructed_for(initial: usize) -> usize {
     (10 * initial).clamp(200, 1500)
 }
 
-/// NM, the number of instances of one seed, by the size of the initial pool: ten times that, from
+/// NM, the number of scripts of one seed, by the size of the initial pool: ten times that, from
 /// 300 to 1000.
-pub fn instances_for(initial: usize) -> usize {
+pub fn scripts_for(initial: usize) -> usize {
     (10 * initial).clamp(300, 1000)
 }
 
@@ -52,7 +52,7 @@ pub fn instances_for(initial: usize) -> usize {
 const FROM_INITIAL: f64 = 0.3;
 /// The part of conjunctions among the constructed formulas; the others are negations.
 const CONJUNCTIONS: f64 = 0.5;
-/// The part of the places between two assertions of an incremental instance at which it asks.
+/// The part of the places between two assertions of an incremental script at which it asks.
 const QUESTIONS: f64 = 0.3;
 
 /// The seed as STORM takes it: no `let`, no annotations, and nothing that asks or ends; `None` if
@@ -107,10 +107,10 @@ impl Connectives {
 }
 
 impl Pools {
-    /// Phase 3: an instance of formulas of the pools, each asserted as it is if it holds, else
+    /// Phase 3: a script of formulas of the pools, each asserted as it is if it holds, else
     /// negated, so that the assignment satisfies it. An incremental one asks several times, among
     /// `push` and `pop`; the answer to each question is `sat`.
-    pub fn instance(&self, bounds: Bounds, incremental: bool, rng: &mut FuzzRng) -> Script {
+    pub fn script(&self, bounds: Bounds, incremental: bool, rng: &mut FuzzRng) -> Script {
         let mut script = self.seed().clone();
         script.commands.retain(|command| !matches!(command, Command::Assert(_)));
         let mut levels = 0_u32;

@@ -19,7 +19,7 @@ use lanes::{Lanes, mix};
 
 /// How many symbols are individualised one by one; ties beyond are broken by the order of
 /// declaration. Scripts with more interchangeable symbols than this are large seeds, which
-/// campaigns do not duplicate.
+/// searches do not duplicate.
 const MAXIMUM_INDIVIDUALISATIONS: usize = 64;
 
 /// How many members of a tied class are tried, to find the one that a renamed script would choose

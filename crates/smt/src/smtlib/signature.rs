@@ -218,7 +218,7 @@ impl Op {
     }
 
     /// The operator's name: its SMT-LIB 2.6 spelling.
-    pub(crate) fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         self.signature().name.as_str()
     }
 

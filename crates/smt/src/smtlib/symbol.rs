@@ -48,7 +48,7 @@ impl std::borrow::Borrow<str> for Text {
     }
 }
 
-/// The process-wide table. Texts are leaked: campaigns use few distinct names, and a handle without
+/// The process-wide table. Texts are leaked: searches use few distinct names, and a handle without
 /// a lifetime keeps terms copyable.
 static INTERNED: LazyLock<Mutex<HashSet<&'static Text>>> =
     LazyLock::new(|| Mutex::new(HashSet::new()));

@@ -1,4 +1,15 @@
 //! Terms: a hash-consed arena, in which equal subterms are one and a [`TermId`] is an index.
+//!
+//! For example, `(= (str.++ x x) (str.++ x x))` has seven subterms, but takes three nodes:
+//!
+//! ```text
+//! id  head    arguments
+//! 0   x
+//! 1   str.++  0 0
+//! 2   =       1 1
+//! ```
+//!
+//! So two terms of one arena are equal if their ids are. An edit adds nodes, and changes none.
 
 pub mod free;
 

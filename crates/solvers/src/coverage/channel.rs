@@ -18,7 +18,7 @@ use nix::unistd::{Whence, lseek};
 
 use super::counters::Counters;
 use super::error::CoverageError;
-use super::layout::{self, Layout, Place};
+use super::layout::{self, CounterSpan, Layout};
 use super::map::CoverageMap;
 use crate::solver::process::patiently;
 
@@ -252,7 +252,7 @@ impl CounterChannel {
         layout: &'a Layout,
         extents: &[(u64, u64)],
         image: &mut Vec<u8>,
-    ) -> Result<Vec<(&'a [Place], u32)>, CoverageError> {
+    ) -> Result<Vec<(&'a [CounterSpan], u32)>, CoverageError> {
         let mut parts = Vec::with_capacity(extents.len());
         let mut rest = layout.places.as_slice();
         let mut at = 0;

@@ -1,5 +1,5 @@
 //! The functions of a build: their names and where they are defined. Read from the notes when they
-//! are asked for, since what campaigns need, the counts of lines, does without them.
+//! are asked for, since what searches need, the counts of lines, does without them.
 
 use std::fs;
 use std::path::Path;

@@ -10,12 +10,12 @@ use super::words::{Malformed, Words};
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Layout {
     /// Ascending by place.
-    pub(crate) places: Vec<Place>,
+    pub(crate) places: Vec<CounterSpan>,
 }
 
 /// The place of one function's counters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Place {
+pub(crate) struct CounterSpan {
     /// First byte, from the start of the image.
     pub(crate) start: u32,
     /// One past the last byte.
@@ -104,7 +104,7 @@ pub fn read(table: &[u8], image: u64, map: &CoverageMap) -> Result<Layout, Cover
                 return Err(DAMAGED);
             }
             let small = |offset: u64| u32::try_from(offset).map_err(|_| DAMAGED);
-            places.push(Place { start: small(start)?, end: small(end)?, function });
+            places.push(CounterSpan { start: small(start)?, end: small(end)?, function });
         }
     }
     places.sort_unstable();
@@ -144,7 +144,10 @@ mod tests {
         let layout = read(&table(&[("one", 16), ("two", 0)]), 32, &map).expect("sound");
         assert_eq!(
             layout.places,
-            [Place { start: 0, end: 16, function: 1 }, Place { start: 16, end: 32, function: 0 }]
+            [
+                CounterSpan { start: 0, end: 16, function: 1 },
+                CounterSpan { start: 16, end: 32, function: 0 }
+            ]
         );
     }
 

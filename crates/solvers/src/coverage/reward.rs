@@ -1,4 +1,14 @@
 //! The coverage reward of a run: Algorithm 2 of the `MulStringFuzz` paper.
+//!
+//! For example, a script that runs four lines of the target gets 1331 points in the default mode:
+//!
+//! ```text
+//! line               most executions so far  executions  points
+//! in a known file    5                       3           1
+//! in a known file    5                       8           10 × (8 - 5)
+//! in a known file    0                       2           100 × 2
+//! in a new file      0                       1           1000 + 100 × 1
+//! ```
 
 use serde::{Deserialize, Serialize};
 

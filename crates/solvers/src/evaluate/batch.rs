@@ -1,16 +1,16 @@
-//! Evaluation of many individuals at once: every result is delivered as soon as it is there.
+//! Evaluation of many scripts at once: every result is delivered as soon as it is there.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
 
+use super::evaluation::{BredScript, Evaluated};
 use super::evaluator::{Evaluate, EvaluateError};
-use super::individual::{Evaluated, Individual};
 use crate::solver::process::Interrupt;
 
-/// Evaluates `individuals` on the threads of `pool`; `deliver` gets each result on the calling
+/// Evaluates `scripts` on the threads of `pool`; `deliver` gets each result on the calling
 /// thread when it is finished, in whatever order that is. A run does not depend on the number of
-/// threads: what an individual's evaluation shows depends on nothing but the individual (and on the
+/// threads: what a script's evaluation shows depends on nothing but the script (and on the
 /// machine's noise).
 ///
 /// Not to be called from a thread of `pool`, which would wait for itself.
@@ -19,7 +19,7 @@ use crate::solver::process::Interrupt;
 /// The first error of an evaluation; those under way are finished and delivered, no other is begun.
 pub fn evaluate_batch(
     evaluate: &dyn Evaluate,
-    individuals: &[Arc<Individual>],
+    scripts: &[Arc<BredScript>],
     pool: &rayon::ThreadPool,
     interrupt: &Interrupt,
     deliver: &mut dyn FnMut(Evaluated),
@@ -28,27 +28,27 @@ pub fn evaluate_batch(
     let stop = &stop;
     pool.in_place_scope_fifo(|scope| {
         let (results, finished) = mpsc::channel();
-        for individual in individuals {
+        for bred in scripts {
             let results = results.clone();
             scope.spawn_fifo(move |_| {
                 if stop.load(Ordering::Relaxed) {
                     return;
                 }
                 let _stop_on_panic = StopOnPanic(stop);
-                let result = evaluate.observe(individual, interrupt);
+                let result = evaluate.observe(bred, interrupt);
                 // The receiver is gone only if delivery panicked, and then nobody wants more
                 // results.
-                if result.is_err() | results.send((individual, result)).is_err() {
+                if result.is_err() | results.send((bred, result)).is_err() {
                     stop.store(true, Ordering::Relaxed);
                 }
             });
         }
         drop(results);
         let mut first_error = Ok(());
-        for (individual, result) in finished {
+        for (bred, result) in finished {
             match result {
                 Ok(observation) => {
-                    deliver(Evaluated::new(Arc::clone(individual), observation, evaluate.limit()));
+                    deliver(Evaluated::new(Arc::clone(bred), observation, evaluate.limit()));
                 }
                 Err(error) => first_error = first_error.and(Err(error)),
             }
@@ -76,7 +76,7 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::evaluate::individual::{Observation, Timed};
+    use crate::evaluate::evaluation::{Observation, Timed};
     use crate::solver::answer::Answer;
     use msf_smt::smtlib::script::Script;
 
@@ -88,12 +88,12 @@ mod tests {
     impl Evaluate for Faulty<'_> {
         fn observe(
             &self,
-            individual: &Individual,
+            bred: &BredScript,
             interrupt: &Interrupt,
         ) -> Result<Observation, EvaluateError> {
-            assert_ne!(individual.id.0, 4, "a fault of ours");
+            assert_ne!(bred.id.0, 4, "a fault of ours");
             self.begun.fetch_add(1, Ordering::Relaxed);
-            Fake { vanished: None }.observe(individual, interrupt)
+            Fake { vanished: None }.observe(bred, interrupt)
         }
 
         fn limit(&self) -> Duration {
@@ -101,7 +101,7 @@ mod tests {
         }
     }
 
-    /// Evaluates in no time; individual `vanished`, if any, finds no solver.
+    /// Evaluates in no time; script `vanished`, if any, finds no solver.
     struct Fake {
         vanished: Option<u32>,
     }
@@ -109,13 +109,13 @@ mod tests {
     impl Evaluate for Fake {
         fn observe(
             &self,
-            individual: &Individual,
+            bred: &BredScript,
             interrupt: &Interrupt,
         ) -> Result<Observation, EvaluateError> {
-            if interrupt.is_set() || Some(individual.id.0) == self.vanished {
+            if interrupt.is_set() || Some(bred.id.0) == self.vanished {
                 return Err(EvaluateError::Interrupted);
             }
-            let cpu_seconds = f64::from(individual.id.0);
+            let cpu_seconds = f64::from(bred.id.0);
             let timed = |cpu_seconds| Timed::new(Answer::Sat, cpu_seconds);
             let (target, reference) = (timed(cpu_seconds), timed(0.5));
             Ok(Observation {
@@ -129,9 +129,9 @@ mod tests {
         }
     }
 
-    fn individuals(count: u32) -> Vec<Arc<Individual>> {
-        let individual = |id| Individual::new(id, Script::new());
-        (0..count).map(|id| Arc::new(individual(id))).collect()
+    fn scripts(count: u32) -> Vec<Arc<BredScript>> {
+        let bred = |id| BredScript::new(id, Script::new());
+        (0..count).map(|id| Arc::new(bred(id))).collect()
     }
 
     fn run(
@@ -141,8 +141,8 @@ mod tests {
     ) -> (Vec<(u32, f64)>, Result<(), EvaluateError>) {
         let pool = rayon::ThreadPoolBuilder::new().num_threads(threads).build().expect("threads");
         let mut scores = Vec::new();
-        let result = evaluate_batch(fake, &individuals(20), &pool, interrupt, &mut |evaluated| {
-            scores.push((evaluated.individual.id.0, evaluated.t_score));
+        let result = evaluate_batch(fake, &scripts(20), &pool, interrupt, &mut |evaluated| {
+            scores.push((evaluated.bred.id.0, evaluated.t_score));
         });
         scores.sort_by_key(|(id, _)| *id);
         (scores, result)
@@ -178,8 +178,7 @@ mod tests {
         let begun = AtomicU32::new(0);
         let faulty = Faulty { begun: &begun };
         let evaluate = |deliver: &mut dyn FnMut(Evaluated)| {
-            let all =
-                || evaluate_batch(&faulty, &individuals(20), &pool, &Interrupt::new(), deliver);
+            let all = || evaluate_batch(&faulty, &scripts(20), &pool, &Interrupt::new(), deliver);
             assert!(catch_unwind(AssertUnwindSafe(all)).is_err());
         };
         evaluate(&mut |_| {});

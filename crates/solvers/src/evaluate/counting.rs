@@ -21,11 +21,11 @@ const LAST_CALL: (Signal, Duration) = (Signal::SIGINT, Duration::from_secs(2));
 /// The counting side of one run.
 pub(super) struct Counting<'a> {
     map: &'a CoverageMap,
-    place: Place,
+    storage: CounterStorage,
 }
 
 /// Where the counters are.
-enum Place {
+enum CounterStorage {
     Memory(CounterChannel),
     /// `GCOV_PREFIX` of the run: a folder of its own, since it must outlive the run's scratch
     /// folder.
@@ -43,7 +43,7 @@ impl<'a> Counting<'a> {
             let folder = Scratch::on_disk()?;
             options.environment.push(("GCOV_PREFIX".into(), folder.path().into()));
             options.graceful.get_or_insert(LAST_CALL);
-            return Ok(Counting { map, place: Place::Files(folder) });
+            return Ok(Counting { map, storage: CounterStorage::Files(folder) });
         }
         let channel = CounterChannel::new(map)?;
         options.inherited.push((COUNTERS_DESCRIPTOR, channel.inheritable()?));
@@ -52,14 +52,14 @@ impl<'a> Counting<'a> {
         if let Some(library) = &instrumented.preload {
             options.environment.push(("LD_PRELOAD".into(), library.into()));
         }
-        Ok(Counting { map, place: Place::Memory(channel) })
+        Ok(Counting { map, storage: CounterStorage::Memory(channel) })
     }
 
     /// The counters of `run`, which has ended. `None` if it wrote no files, or not all, or was
     /// killed before it shared its counters: none of these is an error.
     pub(super) fn counters(&self, run: &Run) -> Result<Option<Counters>, CoverageError> {
-        match (&self.place, run.exit) {
-            (Place::Memory(channel), _) => match channel.collect(self.map) {
+        match (&self.storage, run.exit) {
+            (CounterStorage::Memory(channel), _) => match channel.collect(self.map) {
                 Err(error @ CoverageError::NotShared(_))
                     if run.stopped.is_some() || matches!(run.exit, Exit::Signal(_)) =>
                 {
@@ -69,8 +69,8 @@ impl<'a> Counting<'a> {
                 collected => collected.map(Some),
             },
             // It may have died while it wrote them, and counts are exact or none.
-            (Place::Files(_), Exit::Signal(_)) => Ok(None),
-            (Place::Files(folder), Exit::Code(_)) => {
+            (CounterStorage::Files(_), Exit::Signal(_)) => Ok(None),
+            (CounterStorage::Files(folder), Exit::Code(_)) => {
                 match read_data_folder(folder.path(), self.map) {
                     Ok(counters) => Ok(Some(counters)),
                     Err(error @ (CoverageError::NotShared(_) | CoverageError::Corrupt { .. })) => {

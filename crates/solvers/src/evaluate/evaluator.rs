@@ -1,10 +1,10 @@
-//! Evaluation of one individual: the reference, then the target, then what can be observed of the
+//! Evaluation of one script: the reference, then the target, then what can be observed of the
 //! target.
 
 use std::io;
 use std::time::Duration;
 
-use super::individual::{Individual, Observation, Screened, Timed};
+use super::evaluation::{BredScript, Observation, Screened, Timed};
 use super::observed::{Observe, Observed};
 use super::runtime::is_valid;
 use super::written::{text_for, undecided_operator};
@@ -20,7 +20,7 @@ pub const GLANCE: f64 = 0.25;
 /// The part of the limit that the reference of a frugal [`Evaluator`] has.
 const FRUGAL: f64 = 0.125;
 
-/// Why an individual could not be evaluated: our own fault, or the user's wish. What a solver does
+/// Why a script could not be evaluated: our own fault, or the user's wish. What a solver does
 /// is an answer.
 #[derive(Debug, thiserror::Error)]
 pub enum EvaluateError {
@@ -117,16 +117,16 @@ pub enum EvaluateError {
     Descriptor(#[source] io::Error),
 }
 
-/// Something that observes individuals: solvers, or the record of an earlier run.
+/// Something that observes scripts: solvers, or the record of an earlier run.
 pub trait Evaluate: Sync {
-    /// Runs what there is to run of one individual.
+    /// Runs what there is to run of one script.
     ///
     /// # Errors
-    /// [`EvaluateError`] if that is impossible for reasons that are not the individual's, or the
+    /// [`EvaluateError`] if that is impossible for reasons that are not the script's, or the
     /// user interrupted.
     fn observe(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         interrupt: &Interrupt,
     ) -> Result<Observation, EvaluateError>;
 
@@ -138,29 +138,25 @@ pub trait Evaluate: Sync {
     /// As [`Evaluate::observe`].
     fn glance(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         interrupt: &Interrupt,
     ) -> Result<Observation, EvaluateError> {
-        self.observe(individual, interrupt)
+        self.observe(bred, interrupt)
     }
 
-    /// What a campaign asks for: [`Evaluate::glance`] if a known defect occurs in the script, else
+    /// What a run asks for: [`Evaluate::glance`] if a known defect occurs in the script, else
     /// [`Evaluate::observe`].
     ///
     /// # Errors
     /// As [`Evaluate::observe`].
     fn screen(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         is_known: bool,
         interrupt: &Interrupt,
     ) -> Result<Screened, EvaluateError> {
-        if is_known {
-            self.glance(individual, interrupt)
-        } else {
-            self.observe(individual, interrupt)
-        }
-        .map(Screened::from)
+        if is_known { self.glance(bred, interrupt) } else { self.observe(bred, interrupt) }
+            .map(Screened::from)
     }
 
     /// The CPU time that target and reference have, at which Eq. 1 clips.
@@ -267,18 +263,18 @@ impl Observed {
 impl Evaluate for Evaluator {
     fn observe(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         interrupt: &Interrupt,
     ) -> Result<Observation, EvaluateError> {
-        self.observe_script(&individual.script, interrupt)
+        self.observe_script(&bred.script, interrupt)
     }
 
     fn glance(
         &self,
-        individual: &Individual,
+        bred: &BredScript,
         interrupt: &Interrupt,
     ) -> Result<Observation, EvaluateError> {
-        self.observe_within(&individual.script, self.limit.mul_f64(GLANCE), interrupt)
+        self.observe_within(&bred.script, self.limit.mul_f64(GLANCE), interrupt)
     }
 
     fn limit(&self) -> Duration {

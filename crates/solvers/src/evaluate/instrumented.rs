@@ -33,7 +33,7 @@ impl Instrumented {
     /// seconds, once).
     ///
     /// It is run once, on a script of one assertion: that nothing can be counted must show now, not
-    /// in the middle of a campaign.
+    /// in the middle of a search.
     ///
     /// # Errors
     /// [`EvaluateError::NotInstrumented`], what is wrong with its notes, or why no counters of it

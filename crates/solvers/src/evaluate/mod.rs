@@ -1,9 +1,9 @@
-//! The objectives of an individual: Eq. 1 (runtime), Algorithm 2 (coverage), Eq. 2 (complexity) of
+//! The objectives of a script: Eq. 1 (runtime), Algorithm 2 (coverage), Eq. 2 (complexity) of
 //! the paper, from runs of the target, the reference and the instrumented target.
 
 pub mod behaviour;
 pub mod complexity;
-pub mod individual;
+pub mod evaluation;
 pub mod runtime;
 pub mod separate;
 pub mod written;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::individual::Timed;
+use super::evaluation::Timed;
 use crate::solver::answer::Answer;
 
 /// A run has used up its CPU time if it used this share of it: the clock is read in steps.

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 
+use super::evaluation::{BredScript, Observation, Timed};
 use super::evaluator::{EvaluateError, Evaluator, time};
-use super::individual::{Individual, Observation, Timed};
 use super::observed::Observed;
 use super::runtime::is_valid;
 use crate::solver::process::Interrupt;
@@ -28,7 +28,7 @@ impl Role {
 pub struct SeparateRuns<'a> {
     /// It must not be frugal, because its target's limit would depend on the reference's answer.
     evaluator: &'a Evaluator,
-    pub individual: Arc<Individual>,
+    pub bred: Arc<BredScript>,
     ended: Mutex<Ended>,
 }
 
@@ -41,8 +41,8 @@ struct Ended {
 }
 
 impl<'a> SeparateRuns<'a> {
-    pub fn new(evaluator: &'a Evaluator, individual: Arc<Individual>) -> Self {
-        SeparateRuns { evaluator, individual, ended: Mutex::default() }
+    pub fn new(evaluator: &'a Evaluator, bred: Arc<BredScript>) -> Self {
+        SeparateRuns { evaluator, bred, ended: Mutex::default() }
     }
 
     /// Makes one run. The last of the three to end returns the observation.
@@ -52,7 +52,7 @@ impl<'a> SeparateRuns<'a> {
         interrupt: &Interrupt,
     ) -> Option<Result<Observation, EvaluateError>> {
         let Evaluator { target, reference, observe, limit, .. } = self.evaluator;
-        let script = &self.individual.script;
+        let script = &self.bred.script;
         let may_begin = if interrupt.is_set() { Err(EvaluateError::Interrupted) } else { Ok(()) };
         let ended = || self.ended.lock();
 

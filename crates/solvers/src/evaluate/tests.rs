@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::time::Duration;
 
-use super::individual::{Individual, Timed};
+use super::evaluation::{BredScript, Timed};
 use super::written::undecided_operator;
 use super::{Evaluate, Evaluator, Fusion, Instrumented, Observe};
 use crate::coverage::gcda;
@@ -85,8 +85,8 @@ fn script(commands: &str) -> Script {
     Script::read(&text)
 }
 
-fn individual() -> Individual {
-    Individual::new(0, script(""))
+fn bred_script() -> BredScript {
+    BredScript::new(0, script(""))
 }
 
 /// An evaluator that observes traces, of a target that `does` this and a reference that answers at
@@ -122,7 +122,7 @@ fn a_glance_observes_a_target_that_answers_and_nothing_observes_one_that_refuses
     for (does, is_observed) in [("echo sat", true), ("echo '(error \"no\")'", false)] {
         let folder = tempfile::tempdir().expect("a folder");
         let seen = evaluator(folder.path(), does, AMPLE)
-            .glance(&individual(), &Interrupt::new())
+            .glance(&bred_script(), &Interrupt::new())
             .expect("they run");
         assert_eq!(seen.trace.is_some(), is_observed, "{does}");
     }
@@ -133,9 +133,9 @@ fn a_target_that_runs_out_is_observed_only_if_it_had_the_whole_limit() {
     let folder = tempfile::tempdir().expect("a folder");
     let endless_unless_traced = "[ \"$1\" = trace=9 ] || while :; do :; done";
     let evaluator = evaluator(folder.path(), endless_unless_traced, Duration::from_millis(20));
-    let whole = evaluator.observe(&individual(), &Interrupt::new()).expect("they run");
+    let whole = evaluator.observe(&bred_script(), &Interrupt::new()).expect("they run");
     assert_eq!((whole.target.answer, whole.trace.is_some()), (Answer::Timeout, true));
-    let glanced = evaluator.glance(&individual(), &Interrupt::new()).expect("they run");
+    let glanced = evaluator.glance(&bred_script(), &Interrupt::new()).expect("they run");
     assert_eq!((glanced.target.answer, glanced.trace.is_some()), (Answer::Timeout, false));
 }
 
@@ -143,13 +143,13 @@ fn a_target_that_runs_out_is_observed_only_if_it_had_the_whole_limit() {
 fn the_seconds_of_an_observation_are_those_of_all_its_runs() {
     let folder = tempfile::tempdir().expect("a folder");
     let mut evaluator = evaluator(folder.path(), "echo sat", AMPLE);
-    let traced = evaluator.observe(&individual(), &Interrupt::new()).expect("they run");
+    let traced = evaluator.observe(&bred_script(), &Interrupt::new()).expect("they run");
     assert!(
         traced.solver_seconds > traced.reference.cpu_seconds + traced.target.cpu_seconds,
         "{traced:?}"
     );
     evaluator.observe.trace = None;
-    let timed = evaluator.observe(&individual(), &Interrupt::new()).expect("they run");
+    let timed = evaluator.observe(&bred_script(), &Interrupt::new()).expect("they run");
     assert_eq!(timed.solver_seconds, timed.reference.cpu_seconds + timed.target.cpu_seconds);
 }
 

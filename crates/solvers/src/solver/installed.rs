@@ -187,15 +187,15 @@ impl Solver {
         self.profile.logics.get(logic).map_or(logic, String::as_str)
     }
 
-    /// The command that solves the script in the file `instance`, with a random `seed` or the
+    /// The command that solves the script in `script_file`, with a random `seed` or the
     /// solver's default.
-    pub fn command(&self, instance: &Path, seed: Option<u32>) -> Command {
-        self.command_with(instance, RunOptions { seed, ..RunOptions::default() })
+    pub fn command(&self, script_file: &Path, seed: Option<u32>) -> Command {
+        self.command_with(script_file, RunOptions { seed, ..RunOptions::default() })
     }
 
-    /// The command that solves the script in the file `instance`. The solver sees none of our
+    /// The command that solves the script in `script_file`. The solver sees none of our
     /// environment variables, so that runs do not differ by user.
-    pub fn command_with(&self, instance: &Path, options: RunOptions) -> Command {
+    pub fn command_with(&self, script_file: &Path, options: RunOptions) -> Command {
         let RunOptions {
             seed,
             check_model,
@@ -237,7 +237,7 @@ impl Solver {
                 .args(filled(tracing, "{fd}", &TRACE_DESCRIPTOR.to_string()))
                 .inherit(TRACE_DESCRIPTOR, trace);
         }
-        command = command.args(self.spec.arguments()).arg(instance);
+        command = command.args(self.spec.arguments()).arg(script_file);
         command.inherited.extend(inherited);
         command.clear_environment = true;
         command.graceful = graceful;
@@ -416,7 +416,7 @@ mod tests {
     }
 
     #[test]
-    fn a_command_holds_profile_seed_limit_and_options_before_the_instance() {
+    fn a_command_holds_profile_seed_limit_and_options_before_the_script() {
         let options = RunOptions { seed: Some(7), soft_limit: Some(1000), ..RunOptions::default() };
         let command =
             solver("z3str3@4.8.10 rewriter.flat=false").command_with(Path::new("a.smt2"), options);

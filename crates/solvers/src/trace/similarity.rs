@@ -1,4 +1,13 @@
 //! The similarity of two trace logs: Eq. 3 of the `MulStringFuzz` paper, exactly.
+//!
+//! For example, with a letter for each line of the traces of two scripts:
+//!
+//! ```text
+//! one trace         a b c d
+//! the other         a c d e b
+//! common, in order  a c d        b is in both, but out of order
+//! similarity        2 × 3 / (4 + 5) = 0.67
+//! ```
 
 use std::time::Instant;
 

@@ -63,7 +63,7 @@ pub enum RecordError {
     NotRecorded {
         /// The record.
         path: PathBuf,
-        /// The individual's number.
+        /// The script's number.
         id: u32,
         /// The generation it was bred in.
         generation: u32,
@@ -73,7 +73,7 @@ pub enum RecordError {
     NoSimilarity {
         /// The record.
         path: PathBuf,
-        /// One individual's number.
+        /// One script's number.
         one: u32,
         /// The other's.
         other: u32,

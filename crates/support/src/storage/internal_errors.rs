@@ -17,9 +17,9 @@ pub fn keep(folder: &Path, name: &str, message: &str, script: &str) -> Result<()
     write_atomically(&folder.join(format!("{name}.smt2")), format!("{remark}{script}").as_bytes())
 }
 
-/// The name of an instance as the name of its file in such a folder, without its ending.
-pub fn file_name(instance: &str) -> String {
-    instance.replace('/', "-").trim_start_matches(['-', '.']).trim_end_matches(".smt2").to_owned()
+/// The name of a script as the name of its file in such a folder, without its ending.
+pub fn file_name(name: &str) -> String {
+    name.replace('/', "-").trim_start_matches(['-', '.']).trim_end_matches(".smt2").to_owned()
 }
 
 /// How many scripts are kept in `folder`, which need not exist.

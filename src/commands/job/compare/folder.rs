@@ -17,7 +17,7 @@ use crate::commands::job::place::is_same;
 use crate::defects::compare::{Compared, Pair, RUNS, Run, SavedLog, Verdict};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Stopped;
-use crate::defects::results::{Instance, list, name_of};
+use crate::defects::results::{ScriptFile, list, name_of};
 use crate::report;
 use crate::report::figure::{Columns, Data};
 use msf_smt::text::log::find_origin;
@@ -113,7 +113,7 @@ impl Earlier {
 fn take_fingerprint(
     request: &CompareRequest,
     builds: &Pair<Build>,
-    files: &[Instance],
+    files: &[ScriptFile],
 ) -> Option<String> {
     if builds.both().iter().any(|it| it.is_hidden) {
         return None;
@@ -123,7 +123,7 @@ fn take_fingerprint(
     let identities = builds.both().map(|it| &it.identity);
     let mut hash = Sha256::new_with_prefix(format!("{identities:?} {limit:?} {known:?} {depth:?}"));
 
-    let scripts: Vec<PathBuf> = files.iter().map(Instance::best).collect();
+    let scripts: Vec<PathBuf> = files.iter().map(ScriptFile::best).collect();
     hash.update(format!("{scripts:?}"));
 
     let mut files: Vec<&Path> = scripts.iter().map(|it| find_origin(it).0).collect();
@@ -175,7 +175,7 @@ impl Folder {
     pub(super) fn open(
         request: &CompareRequest,
         builds: &Pair<Build>,
-        files: &[Instance],
+        files: &[ScriptFile],
     ) -> anyhow::Result<Self> {
         let directory = RunDirectory::claim(&request.out)?;
         let hidden: Vec<&Build> = builds.both().into_iter().filter(|it| it.is_hidden).collect();

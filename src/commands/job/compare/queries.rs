@@ -7,13 +7,13 @@ use anyhow::{bail, ensure};
 use sha2::{Digest, Sha256};
 
 use super::CompareRequest;
-use crate::commands::job::input::{read, split_instance};
+use crate::commands::job::input::{read, split_script_file};
 use crate::commands::job::place::is_within;
 use crate::commands::job::users_script::{Reader, Runnable};
 use crate::defects::compare::{Compared, Outcome, Verdict};
 use crate::defects::oracle::judge::digest_script;
 use crate::defects::oracle::refusal::find_command;
-use crate::defects::results::{Instance, instances_of};
+use crate::defects::results::{ScriptFile, script_files_of};
 use msf_smt::smtlib::script::Script;
 use msf_smt::text::log::find_origin;
 use msf_support::digest::half_of;
@@ -51,8 +51,8 @@ impl Query {
 }
 
 /// The scripts at the inputs, without those that a comparison has written among them.
-pub(super) fn list(request: &CompareRequest) -> anyhow::Result<Vec<Instance>> {
-    let mut files = instances_of(&request.inputs)?;
+pub(super) fn list(request: &CompareRequest) -> anyhow::Result<Vec<ScriptFile>> {
+    let mut files = script_files_of(&request.inputs)?;
     files.retain(|file| !is_within(&file.path, &request.out));
 
     for input in request.inputs.iter().filter(|it| it.is_dir()) {
@@ -62,7 +62,7 @@ pub(super) fn list(request: &CompareRequest) -> anyhow::Result<Vec<Instance>> {
             input.display()
         );
     }
-    Ok(files.into_iter().flat_map(split_instance).collect())
+    Ok(files.into_iter().flat_map(split_script_file).collect())
 }
 
 pub(super) fn load(file: &Path, reader: &Reader<'_>) -> anyhow::Result<Query> {

@@ -18,7 +18,7 @@ use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::defects::results::Instance;
+use crate::defects::results::ScriptFile;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::isolate::isolated;
 use msf_support::note;
@@ -31,7 +31,7 @@ const MOST_WARNINGS: usize = 10;
 
 pub(super) struct Rounds<'a> {
     pub(super) request: &'a CompareRequest,
-    pub(super) files: &'a [Instance],
+    pub(super) files: &'a [ScriptFile],
     pub(super) folder: &'a Folder,
     /// The other installed solvers, which verify answers.
     pub(super) helpers: &'a [InstalledProver],
@@ -68,8 +68,8 @@ impl State<'_> {
                 if self.left_out.len() < MOST_WARNINGS {
                     note::warn_once(&format!("skipped {reason}"));
                 }
-                let instance = self.rows.remove(&place).map(|row| row.name).unwrap_or_default();
-                self.left_out.insert(place, LeftOut { instance, reason });
+                let name = self.rows.remove(&place).map(|row| row.name).unwrap_or_default();
+                self.left_out.insert(place, LeftOut { name, reason });
             }
             Step::Interrupted => {}
         }
@@ -153,7 +153,7 @@ impl Rounds<'_> {
 
     fn judge_file(
         &self,
-        file: &Instance,
+        file: &ScriptFile,
         round: Round,
         comparer: &Comparer<'_>,
         builds: Pair<&Build>,
@@ -219,7 +219,7 @@ impl Rounds<'_> {
     }
 }
 
-fn blank_row(file: &Instance) -> Row {
+fn blank_row(file: &ScriptFile) -> Row {
     let path = file.best();
     Row { name: file.name.clone(), path: path.display().to_string(), file: path, ..Row::default() }
 }

@@ -16,8 +16,8 @@ use crate::defects::reports::List;
 use crate::defects::store::CountedCause;
 use crate::defects::store::import::Scope;
 use crate::experiments::task::{HuntOrder, Jobs, Suspects};
-use crate::fuzzing::campaign::Extensions;
 use crate::fuzzing::config::RunOptions;
+use crate::fuzzing::run::Extensions;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
@@ -118,7 +118,7 @@ impl Jobs for Subcommands<'_> {
             check_sat_using: config.check_sat_using,
             out: Some(folder.clone()),
             resume: resumes.then(|| folder.clone()),
-            instances: Some(config.instances),
+            scripts: Some(config.scripts),
             budget: None,
             time: None,
             until: defect.filter(|defect| defect.fixed.is_none()).map(|defect| defect.kind),

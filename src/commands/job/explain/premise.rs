@@ -9,7 +9,7 @@ use crate::defects::oracle::judge::thresholds::slower_than;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::property::refusal;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::ran_out;
 
 /// Warns of what is not as an explanation takes it to be. Gives the target's run on the script.

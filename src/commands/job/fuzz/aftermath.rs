@@ -57,7 +57,7 @@ pub(in crate::commands::job) fn recount(
         aftermath.other_findings = Some(outcome.other_findings() as u64);
         aftermath.alike_findings = Some(outcome.alike_findings() as u64);
         let unchecked = Unchecked::after(root, &outcome)?;
-        unchecked.write_places(root)?;
+        unchecked.write_probable(root)?;
         aftermath.unjudged_suspects = Some(unchecked.notable as u64);
         aftermath.hunt = Some(names::HUNT.to_owned());
     }

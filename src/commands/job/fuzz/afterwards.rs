@@ -11,9 +11,9 @@ use super::unchecked::Unchecked;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::triage::{Given, TriageRequest, triaged};
 use crate::defects::store::views::RunFolders;
-use crate::fuzzing::campaign::{Report, StopReason};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::Summary;
+use crate::fuzzing::run::{Report, StopReason};
 use msf_solvers::solver::process::Interrupt;
 use msf_support::storage::{RunDirectory, names};
 

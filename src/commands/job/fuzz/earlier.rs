@@ -188,25 +188,26 @@ impl Earlier {
                 && !before.get(name).is_some_and(|it| it.fixed)
         };
         let fixed = store.entries().iter().filter(|it| is_newly_fixed(&it.found.name));
-        let witnesses: Vec<&Script> = fixed.map(Entry::script).collect();
-        if !witnesses.is_empty() {
+        let reduced: Vec<&Script> = fixed.map(Entry::script).collect();
+        if !reduced.is_empty() {
             for run in &self.runs {
                 self.beside_fixed
-                    .extend(import::unreduced_beside(&read_store(&run.root)?, &witnesses));
+                    .extend(import::unreduced_beside(&read_store(&run.root)?, &reduced));
             }
         }
         Ok(())
     }
 
     /// The patterns that the runs have learned only from defects which must hide nothing: fixed
-    /// ones, and folded ones if only a regression fails the job. It follows [`Self::recheck`].
+    /// ones, and those ranked last if only a regression fails the job. It follows
+    /// [`Self::recheck`].
     pub(super) fn outdated_patterns(&self, store: &Store) -> anyhow::Result<BTreeSet<String>> {
         let mut outdated = Vec::new();
         let mut standing = Vec::new();
         for entry in store.entries() {
             let Some(defect) = self.defects.get(&entry.found.name) else { continue };
-            let is_folded = defect.folded.is_some() && self.scope == Scope::Confirmed;
-            if defect.fixed || is_folded { &mut outdated } else { &mut standing }.push(entry);
+            let is_ranked_last = defect.doubt.is_some() && self.scope == Scope::Confirmed;
+            if defect.fixed || is_ranked_last { &mut outdated } else { &mut standing }.push(entry);
         }
         if outdated.is_empty() {
             return Ok(BTreeSet::new());

@@ -10,12 +10,12 @@ use super::mark::{Across, group_alike};
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
 use crate::defects::oracle::comparison::Comparison;
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::testimony::Testimony;
-use crate::defects::reports::{CauseReport, Fold};
-use crate::defects::results::instances_of;
+use crate::defects::reports::{CauseReport, Doubt};
+use crate::defects::results::script_files_of;
 use crate::defects::store::views::REPORT_JSON;
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
 use msf_support::markdown::{code, plain};
@@ -56,10 +56,10 @@ impl Report {
     fn why_no_regression(&self, pair: Pair<'_>) -> Option<&'static str> {
         let confirmed = self.confirmed.as_ref()?;
         let support = self.cause.as_ref().map_or(Support::Standard, |it| it.support);
-        let is_hard = self.cause.as_ref().is_some_and(|it| it.folded == Some(Fold::Search));
-        let fold = Fold::of_confirmed(confirmed, self.comparison.as_ref(), support);
-        if let Some(fold) = fold.or(is_hard.then_some(Fold::Search)) {
-            return Some(fold.reason());
+        let is_hard = self.cause.as_ref().is_some_and(|it| it.doubt == Some(Doubt::Search));
+        let doubt = Doubt::of_confirmed(confirmed, self.comparison.as_ref(), support);
+        if let Some(doubt) = doubt.or(is_hard.then_some(Doubt::Search)) {
+            return Some(doubt.reason());
         }
 
         let is_of_further = self.comparison.is_none() && confirmed.reference != pair.reference;
@@ -70,7 +70,7 @@ impl Report {
 /// The confirmed defects, in the order of their list.
 pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<New>> {
     let mut all = Vec::new();
-    for defect in instances_of(&[run.root()])? {
+    for defect in script_files_of(&[run.root()])? {
         let file = run.path(names::DEFECTS).join(&defect.name).join(REPORT_JSON);
         let report: Report = read_json(&file).ok().flatten().unwrap_or_default();
         let no_regression = report.why_no_regression(pair);
@@ -101,7 +101,7 @@ fn in_brief(cause: &CauseReport) -> String {
     let onset = onset.map(|it| format!("{} answers and {} does not", it.good, it.bad));
     let since = cause.culprit.as_ref().map(ToString::to_string).or(onset).map(|it| plain(&it));
     let change = cause.changed_function.as_ref().map(|it| format!("the change is in {}", code(it)));
-    let probe = (cause.folded == Some(Fold::Probe)).then(|| Fold::Probe.reason().to_owned());
+    let probe = (cause.doubt == Some(Doubt::Probe)).then(|| Doubt::Probe.reason().to_owned());
     [Some(cause.headline()), change, stuck, since, probe]
         .into_iter()
         .flatten()
@@ -119,7 +119,7 @@ pub(super) fn findings(
 ) -> Vec<New> {
     let open = found.iter().copied().filter(|it| !is_unreduced(it) && !earlier.has_settled(it));
     let mut groups = group_alike(open, |finding| finding, Across::Solvers);
-    groups.sort_by_key(|group| group[0].kind == Kind::Crash);
+    groups.sort_by_key(|group| group[0].kind == FindingKind::Crash);
     let new = |group: &Vec<&Defect>| {
         let is_in = |finding: &Defect, solver: &str| finding.solvers.iter().any(|it| it == solver);
         let own = group.iter().find(|it| is_in(it, pair.target));
@@ -135,7 +135,7 @@ pub(super) fn findings(
             }
             Some(_) if group.iter().all(|it| it.once) => Some("it did not show a second time"),
             Some(_) if group.iter().all(|it| is_unsupported(it, hunt)) => {
-                Some(Fold::Experimental.reason())
+                Some(Doubt::Experimental.reason())
             }
             Some(_) => None,
         };
@@ -179,15 +179,15 @@ fn fails_alike(finding: &Defect, hunt: &Path, pair: Pair<'_>) -> bool {
     let record = read_record(finding, hunt);
     let of = |solver: &str| record.as_ref()?.testimonies.iter().find(|it| it.solver == solver);
     of(pair.target).zip(of(pair.reference)).is_some_and(|(target, reference)| match finding.kind {
-        Kind::Crash => reference.crash().is_some(),
-        Kind::InvalidModel | Kind::SolutionUnsoundness => reference.model_is_wrong(),
+        FindingKind::Crash => reference.crash().is_some(),
+        FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => reference.model_is_wrong(),
         _ => reference.answers == target.answers,
     })
 }
 
 /// Whether the budget left it too large to tell its cause. A crash is told by its place.
 pub(super) fn is_unreduced(finding: &Defect) -> bool {
-    finding.unfinished || (finding.size_note.is_some() && finding.kind != Kind::Crash)
+    finding.unfinished || (finding.size_note.is_some() && finding.kind != FindingKind::Crash)
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The user's seed files, as a campaign wants them.
+//! The user's seed files, as a run wants them.
 
 use std::collections::BTreeSet;
 use std::path::Path;

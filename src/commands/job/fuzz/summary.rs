@@ -9,17 +9,17 @@ use super::job_summary::describe_tried;
 use super::unchecked::{PROBABLE, Unchecked};
 use crate::defects::hunt::outcome::names::HELPERS;
 use crate::defects::reports::names::short_name;
-use crate::defects::reports::rank::{count_folded, split_folded};
-use crate::defects::results::instances_of;
+use crate::defects::reports::rank::{count_ranked_last, split_ranked_last};
+use crate::defects::results::script_files_of;
 use crate::defects::store::Store;
 use crate::defects::store::views::{
-    REPORT, causes_in, count_placed, count_unreduced, count_with_cause, withdrawn_in,
+    REPORT, causes_in, count_probable, count_unreduced, count_with_cause, withdrawn_in,
 };
-use crate::fuzzing::campaign::StopReason;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::{Aftermath, DefectState, EvaluationRow, Summary};
 use crate::fuzzing::record::read_records;
+use crate::fuzzing::run::StopReason;
 use crate::fuzzing::search::Variant;
 use crate::migrations::read_config;
 use msf_smt::smtlib::printer::assertions_in_brief;
@@ -36,8 +36,8 @@ const MOST_LISTED: usize = 20;
 struct Others {
     explained: u64,
     unreduced: u64,
-    /// Not examined, but with a provisional place.
-    placed: u64,
+    /// Not examined, but with a probable cause.
+    probable: u64,
     unconfirmed: u64,
     unexamined: u64,
 }
@@ -47,7 +47,7 @@ impl Others {
         let shares = [
             (self.explained, "with a cause already found"),
             (self.unreduced, "with a cause that is not reduced yet"),
-            (self.placed, "probably like an examined one"),
+            (self.probable, "probably like an examined one"),
             (self.unconfirmed, "dismissed by a closer check"),
             (self.unexamined, "not examined yet"),
         ];
@@ -151,13 +151,13 @@ impl Fuzzed {
         let store = if candidates > 0 { Store::read(&self.root).ok().flatten() } else { None };
         let explained = store.as_ref().map_or(0, count_with_cause) as u64;
         let unreduced = store.as_ref().map_or(0, count_unreduced) as u64;
-        let placed = store.as_ref().map_or(0, count_placed) as u64;
+        let probable = store.as_ref().map_or(0, count_probable) as u64;
         Others {
             explained,
             unreduced,
-            placed,
+            probable,
             unconfirmed: (examined + refuted).saturating_sub(explained),
-            unexamined: candidates.saturating_sub(examined + unreduced + placed),
+            unexamined: candidates.saturating_sub(examined + unreduced + probable),
         }
     }
 
@@ -191,7 +191,7 @@ impl Fuzzed {
 
     /// A warning if fewer than one script in fifty gave the target real work.
     fn trivial(&self, config: &RunConfig) -> Option<String> {
-        let first = config.rungs()?.first.as_secs_f64();
+        let first = config.screening_limits()?.first.as_secs_f64();
         let table = self.root.join(names::EVALUATIONS);
         let (all, rows) =
             (self.summary.evaluations as usize, each_row::<EvaluationRow>(&table).ok()?);
@@ -212,9 +212,9 @@ impl Fuzzed {
         let folder = self.root.join(names::DEFECTS);
         let causes = causes_in(&folder);
         let cause_of = |name: &str| causes.get(&name.parse().ok()?);
-        let mut all = instances_of(&[&self.root]).unwrap_or_default();
+        let mut all = script_files_of(&[&self.root]).unwrap_or_default();
         all.sort_by_key(|defect| cause_of(&defect.name).map(|cause| cause.rank));
-        let (defects, _) = split_folded(&all, |defect| cause_of(&defect.name)?.folded);
+        let (defects, _) = split_ranked_last(&all, |defect| cause_of(&defect.name)?.doubt);
 
         let mut lines = Vec::new();
         for defect in defects.iter().take(MOST_LISTED) {
@@ -247,9 +247,9 @@ impl Fuzzed {
         let more = defects.len().saturating_sub(MOST_LISTED);
         lines.extend((more > 0).then(|| format!("  {more} more in {}", folder.display())));
 
-        let folds =
-            all.iter().filter_map(|it| Some((it.name.parse().ok()?, cause_of(&it.name)?.folded)));
-        lines.extend(count_folded(folds).iter().map(|line| format!("  {line}")));
+        let doubts =
+            all.iter().filter_map(|it| Some((it.name.parse().ok()?, cause_of(&it.name)?.doubt)));
+        lines.extend(count_ranked_last(doubts).iter().map(|line| format!("  {line}")));
         lines
     }
 
@@ -366,7 +366,7 @@ impl Fuzzed {
             return lines;
         }
 
-        if others.unexamined + others.unreduced + others.placed > 0 {
+        if others.unexamined + others.unreduced + others.probable > 0 {
             let out = self.root.join(names::TRIAGE);
             let triage = with_profiles("triage").on([&self.root]).with_paths("--out", [out]);
             lines.push(format!("  check the slow scripts: {triage}"));

@@ -23,10 +23,10 @@ use crate::defects::oracle::model::remove_printing;
 use crate::defects::oracle::model_search;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::shape::shape;
-use crate::fuzzing::campaign::{Among, CheckSuspects};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::SuspectRow;
 use crate::fuzzing::record::suspect_path;
+use crate::fuzzing::run::{Among, CheckSuspects};
 use msf_smt::operator::storm::Bounds;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
@@ -57,7 +57,7 @@ struct Progress<'a> {
     /// It is opened for the first check.
     hunt: Option<RunsHunt<'a>>,
     queue: VecDeque<SuspectRow>,
-    /// Those of the queue that need a check to get a place.
+    /// Those of the queue that need a check to get a probable cause.
     urgent: BTreeSet<u32>,
     sorted_at: Option<Instant>,
     /// The suspects that this process has tried. The hunt does not list one that it cannot ask
@@ -103,7 +103,7 @@ impl CheckSuspects for SuspectChecks<'_> {
         let share = Share { cpu: MOST_FOR_ONE, deadline: None, jobs: NonZeroUsize::MIN };
         let (before, after) = hunt.check(&[next], share, self, interrupt)?;
 
-        // The finding may give a place to most of the queue.
+        // The finding may give a probable cause to most of the queue.
         if after.findings != before.findings {
             progress.sorted_at = None;
         }

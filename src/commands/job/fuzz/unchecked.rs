@@ -1,4 +1,4 @@
-//! The suspects of a run that no hunt has judged: which of them have a provisional place, and in
+//! The suspects of a run that no hunt has judged: which of them have a probable cause, and in
 //! which order they are worth a check.
 
 use std::cmp::Reverse;
@@ -15,36 +15,36 @@ use crate::fuzzing::record::{read_suspects, suspect_path};
 use msf_support::storage::rendered::write_if_changed;
 use msf_support::storage::{Row, names, read_json, table};
 
-/// The table of provisional places, in the folder of a run's hunt.
+/// The table of probable causes, in the folder of a run's hunt.
 pub(super) const PROBABLE: &str = "probable.csv";
-/// A finding without operators says little of a script, so it gives places only after so many
-/// suspects have shown it.
+/// A finding without operators says little of a script, so it gives probable causes only after so
+/// many suspects have shown it.
 const QUORUM: usize = 3;
 
 #[derive(Default)]
 pub(in crate::commands::job) struct Unchecked {
-    /// Those without a place come first. Then the first of every group does, and the strongest
-    /// suspicion.
+    /// Those without a probable cause come first. Then the first of every group does, and the
+    /// strongest suspicion.
     pub(super) suspects: Vec<SuspectRow>,
-    /// The ids of the first ones, whose checks give all a place.
+    /// The ids of the first ones, whose checks give all a probable cause.
     pub(super) urgent: BTreeSet<u32>,
     /// How many of them the user should be told of. Nothing speaks against an unseen model, so one
     /// script stands for its group.
     pub(super) notable: usize,
     /// How many of the notable ones probably repeat a finding.
     pub(super) repeating: usize,
-    placed: Vec<Placed>,
+    probable: Vec<ProbableRow>,
 }
 
 /// A suspect that resembles checked ones.
 #[derive(Debug, PartialEq, Serialize)]
-struct Placed {
+struct ProbableRow {
     id: u32,
     /// The finding that it probably repeats; `None` if its model is probably right.
     finding: Option<String>,
 }
 
-impl Row for Placed {
+impl Row for ProbableRow {
     const COLUMNS: &'static [&'static str] = &["id", "finding"];
 }
 
@@ -79,33 +79,38 @@ impl Unchecked {
             .into_iter()
             .partition::<Vec<_>, _>(|row| outcome.tally.asked.contains_key(&name_of(root, row)));
 
-        Ok(Unchecked::placed(&checked, unchecked, &read_leads(root, outcome, &checked)))
+        Ok(Unchecked::in_order(&checked, unchecked, &read_leads(root, outcome, &checked)))
     }
 
     /// A suspect begins a group if it has an operator that no earlier one of its suspicion has.
-    fn placed(checked: &[SuspectRow], mut unchecked: Vec<SuspectRow>, leads: &[Lead<'_>]) -> Self {
+    fn in_order(
+        checked: &[SuspectRow],
+        mut unchecked: Vec<SuspectRow>,
+        leads: &[Lead<'_>],
+    ) -> Self {
         let tried = count_features(checked.iter());
-        let place = |row: &SuspectRow| {
+        let probable_row = |row: &SuspectRow| {
             let lead = leads.iter().filter(|it| it.fits(row)).max_by_key(|it| it.operators.len());
             let is_like_checked = row.suspicion == Suspicion::UnseenModel
                 && features_of(row).all(|it| tried.contains_key(&it));
             let finding = lead.map(|it| it.number.to_owned());
-            (finding.is_some() || is_like_checked).then_some(Placed { id: row.id, finding })
+            (finding.is_some() || is_like_checked).then_some(ProbableRow { id: row.id, finding })
         };
 
         // A checked script may have had an operator, and yet have failed for another one.
-        let is_open_fault =
-            |row: &&SuspectRow| row.suspicion != Suspicion::UnseenModel && place(row).is_none();
+        let is_open_fault = |row: &&SuspectRow| {
+            row.suspicion != Suspicion::UnseenModel && probable_row(row).is_none()
+        };
         let unexplained = count_features(unchecked.iter().filter(is_open_fault));
         let mut seen: BTreeSet<Feature> =
             tried.keys().filter(|it| !unexplained.contains_key(it)).cloned().collect();
 
-        // The suspect that will give most others a place comes first. That is the most unusual
-        // model, or the fault whose operators are all frequent and seldom checked.
+        // The suspect that will give most others a probable cause comes first. That is the most
+        // unusual model, or the fault whose operators are all frequent and seldom checked.
         unchecked.sort_by_cached_key(|row| {
             let per_check = |it| Some(unexplained.get(&it)? / (1 + tried.get(&it).unwrap_or(&0)));
             Reverse(match row.suspicion {
-                _ if place(row).is_some() => None,
+                _ if probable_row(row).is_some() => None,
                 Suspicion::UnseenModel => {
                     Some(features_of(row).filter(|it| !tried.contains_key(it)).count())
                 }
@@ -122,15 +127,15 @@ impl Unchecked {
             let is_unseen = row.suspicion == Suspicion::UnseenModel;
             // A finding without operators must not hide a fault of an operator that no check had.
             let is_explained = leads.iter().any(|it| it.fits(&row) && !it.operators.is_empty());
-            let placed = place(&row).filter(|_| is_unseen || is_explained || !is_first);
+            let probable = probable_row(&row).filter(|_| is_unseen || is_explained || !is_first);
 
             all.notable += usize::from(is_first || !is_unseen);
-            all.repeating += usize::from(placed.is_some() && !is_unseen);
-            // An unseen model gets its place from the first of its group.
-            let may_wait = placed.is_some() || (is_unseen && !is_first);
+            all.repeating += usize::from(probable.is_some() && !is_unseen);
+            // An unseen model gets its probable cause from the first of its group.
+            let may_wait = probable.is_some() || (is_unseen && !is_first);
             all.urgent.extend((!may_wait).then_some(row.id));
             ordered.push(((may_wait, may_wait && !is_first, row.suspicion, !is_first), row));
-            all.placed.extend(placed);
+            all.probable.extend(probable);
         }
 
         ordered.sort_by_key(|(order, _)| *order);
@@ -142,11 +147,11 @@ impl Unchecked {
         self.notable - self.repeating
     }
 
-    /// Writes the provisional places into the folder of the run's hunt.
-    pub(super) fn write_places(&self, root: &Path) -> anyhow::Result<()> {
+    /// Writes the probable causes into the folder of the run's hunt.
+    pub(super) fn write_probable(&self, root: &Path) -> anyhow::Result<()> {
         let path = root.join(names::HUNT).join(PROBABLE);
-        if !self.placed.is_empty() || path.exists() {
-            write_if_changed(&path, &table::whole(&self.placed, &path)?)?;
+        if !self.probable.is_empty() || path.exists() {
+            write_if_changed(&path, &table::whole(&self.probable, &path)?)?;
         }
         Ok(())
     }
@@ -242,11 +247,11 @@ mod tests {
             row(7, Suspicion::Crash, "mod*1"),
         ];
 
-        let unchecked = Unchecked::placed(&checked, unchecked, &[]);
+        let unchecked = Unchecked::in_order(&checked, unchecked, &[]);
         assert_eq!(order(&unchecked), [5, 7, 6, 3, 4, 2]);
         assert_eq!(unchecked.urgent, [3, 5, 6, 7].into());
         assert_eq!(unchecked.notable, 4);
-        assert_eq!(unchecked.placed, [Placed { id: 2, finding: None }]);
+        assert_eq!(unchecked.probable, [ProbableRow { id: 2, finding: None }]);
     }
 
     #[test]
@@ -259,8 +264,8 @@ mod tests {
         let with_new_operator = SuspectRow { class: "1 assertions: div*1".into(), ..crash(4) };
         let unchecked = vec![crash(2), row(3, Suspicion::Crash, ""), with_new_operator];
 
-        let unchecked = Unchecked::placed(&checked, unchecked, &[lead]);
-        assert_eq!(unchecked.placed, [Placed { id: 2, finding: Some("001".into()) }]);
+        let unchecked = Unchecked::in_order(&checked, unchecked, &[lead]);
+        assert_eq!(unchecked.probable, [ProbableRow { id: 2, finding: Some("001".into()) }]);
         assert_eq!(unchecked.urgent, [3, 4].into());
     }
 
@@ -271,12 +276,12 @@ mod tests {
         let scripts = ["abs*1", "-*1 mod*1", "mod*1", "mod*2", "+*1 mod*3", "div*2"];
         let unchecked = (2..).zip(scripts).map(|(id, it)| row(id, Suspicion::InvalidModel, it));
 
-        let unchecked = Unchecked::placed(&checked, unchecked.collect(), &[lead]);
+        let unchecked = Unchecked::in_order(&checked, unchecked.collect(), &[lead]);
         assert_eq!(order(&unchecked), [4, 2, 3, 6, 5, 7]);
     }
 
     #[test]
-    fn a_suspect_with_the_operators_of_a_finding_waits_behind_all_that_have_no_place() {
+    fn a_suspect_with_the_operators_of_a_finding_waits_behind_all_without_a_probable_cause() {
         let checked = [row(1, Suspicion::InvalidModel, "=*1 div*2")];
         let lead = Lead { number: "001", suspect: &checked[0], operators: ["div"].into() };
         let unchecked = vec![
@@ -287,7 +292,7 @@ mod tests {
             row(6, Suspicion::UnseenModel, "div*1"),
         ];
 
-        let unchecked = Unchecked::placed(&checked, unchecked, &[lead]);
+        let unchecked = Unchecked::in_order(&checked, unchecked, &[lead]);
         assert_eq!(order(&unchecked), [5, 4, 6, 3, 2]);
         assert_eq!((unchecked.notable, unchecked.repeating), (5, 2));
     }

@@ -39,10 +39,10 @@ impl Suite {
         Ok(known_profiles(self.profiles.as_deref(), &Cache::locate()?)?)
     }
 
-    /// The confirmed witnesses of each defect, and the others too if `all_witnesses`.
+    /// The confirmed examples of each defect, and the others too if `all_examples`.
     pub(super) fn tests(
         &self,
-        all_witnesses: bool,
+        all_examples: bool,
         solvers: &[SolverSpec],
         interrupt: &Interrupt,
     ) -> anyhow::Result<Vec<Test>> {
@@ -62,7 +62,7 @@ impl Suite {
         }
 
         let files_of_user = UsersFiles(Reader::new(solvers, self.profiles.as_deref(), interrupt));
-        suite::Suite { files: &files_of_user, named: &self.paths, limit: self.limit, all_witnesses }
+        suite::Suite { files: &files_of_user, named: &self.paths, limit: self.limit, all_examples }
             .tests(&files)
     }
 }

@@ -7,13 +7,13 @@ use crate::defects::hunt::Found;
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Seen};
 use crate::defects::hunt::plainest::options;
-use crate::defects::oracle::correctness::{Kind, programs};
+use crate::defects::oracle::correctness::{FindingKind, programs};
 
 /// What makes a defect another one before it is made small: the kind, the solvers without their
 /// options, the place of a crash, and the seed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Key {
-    kind: Kind,
+    kind: FindingKind,
     solvers: Vec<String>,
     place: String,
     seed: String,
@@ -34,9 +34,9 @@ pub(super) struct Defects {
     /// What is known to show which, and the same in the order in which it was learned.
     known: HashMap<Key, usize>,
     order: Vec<(Key, usize)>,
-    shapes: HashMap<(Kind, Vec<String>, String), usize>,
+    shapes: HashMap<(FindingKind, Vec<String>, String), usize>,
     alike: HashMap<Likeness, String>,
-    /// On which instance each was shown last.
+    /// On which script each was shown last.
     shown: HashMap<usize, (String, u32)>,
     unsettled: Unsettled,
 }
@@ -93,7 +93,7 @@ impl Defects {
         self.known.get(key).copied()
     }
 
-    /// The last defect whose smallest instance has the shape that this finding's has.
+    /// The last defect whose smallest script has the shape that this finding's has.
     pub(super) fn of_shape(&self, found: &Found, shape: &str) -> Option<usize> {
         let finding = &found.finding;
         self.shapes.get(&(family(finding.kind), finding.programs(), shape.to_owned())).copied()
@@ -111,7 +111,7 @@ impl Defects {
         self.alike.get(likeness?).cloned()
     }
 
-    /// Counts a defect that was met again; several configurations that show it on one instance are
+    /// Counts a defect that was met again; several configurations that show it on one script are
     /// met once.
     pub(super) fn repeat(&mut self, index: usize, found: &Found) {
         if self.shown.insert(index, place(found)) != Some(place(found)) {
@@ -164,13 +164,13 @@ impl Defects {
     }
 }
 
-/// The seed and the number of an instance.
+/// The seed and the number of a script.
 fn place(found: &Found) -> (String, u32) {
     (found.case.seed.clone(), found.case.number)
 }
 
-/// The kind without what may change as an instance shrinks: whether another solver says `unsat`
+/// The kind without what may change as a script shrinks: whether another solver says `unsat`
 /// where a model is wrong.
-fn family(kind: Kind) -> Kind {
-    if kind == Kind::SolutionUnsoundness { Kind::InvalidModel } else { kind }
+fn family(kind: FindingKind) -> FindingKind {
+    if kind == FindingKind::SolutionUnsoundness { FindingKind::InvalidModel } else { kind }
 }

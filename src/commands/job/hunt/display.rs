@@ -10,7 +10,7 @@ use crate::commands::console::Console;
 use crate::defects::hunt::outcome::{Defect, Outcome};
 use crate::defects::hunt::seeds::Seeds;
 use crate::defects::hunt::{Found, State, Tally};
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::testimony::Testimony;
 use msf_solvers::solver::answer::Answer;
 
@@ -31,8 +31,8 @@ impl<'a> Display<'a> {
         before: &Outcome,
     ) -> Self {
         console.hunt(|status| {
-            status.instances_before = before.tally.instances;
-            status.most_instances = Some(args.instances()).filter(|&most| most < u64::MAX);
+            status.scripts_before = before.tally.scripts;
+            status.most_scripts = Some(args.scripts()).filter(|&most| most < u64::MAX);
             status.seeds = seeds.count();
             status.elapsed = Duration::try_from_secs_f64(before.wall_seconds).unwrap_or_default();
             status.time = args.time;
@@ -49,7 +49,7 @@ impl<'a> Display<'a> {
 impl Watch for Display<'_> {
     fn heard(&self, testimonies: &[Testimony]) {
         self.console.hunt(|status| {
-            status.instances += 1;
+            status.scripts += 1;
             for testimony in testimonies {
                 let answer = &testimony.timed.answer;
                 let (timeouts, refusals) =
@@ -63,15 +63,15 @@ impl Watch for Display<'_> {
     fn stands(&self, state: &State, defects: &[Defect]) {
         self.seeds.notes().iter().for_each(|note| self.warn(note));
         let State { tally, position } = state;
-        let mut distinct: BTreeMap<Kind, u64> = BTreeMap::new();
+        let mut distinct: BTreeMap<FindingKind, u64> = BTreeMap::new();
         for defect in defects.iter().filter(|defect| defect.like.is_none()) {
             *distinct.entry(defect.found_as.unwrap_or(defect.kind)).or_default() += 1;
         }
-        let finding = |(kind, all): (&Kind, &u64)| {
+        let finding = |(kind, all): (&FindingKind, &u64)| {
             (*kind, (*all, distinct.get(kind).copied().unwrap_or_default()))
         };
         self.console.hunt(|status| {
-            status.instances = tally.instances;
+            status.scripts = tally.scripts;
             status.round = position.round;
             status.turn = position.turn;
             status.findings = tally.findings.iter().map(finding).collect();

@@ -132,7 +132,7 @@ impl Asked {
         );
         let own = recorded.arguments.clone();
         let args = HuntRequest {
-            instances: args.instances.or(own.instances),
+            scripts: args.scripts.or(own.scripts),
             budget: args.budget.or(own.budget),
             time: args.time.or(own.time),
             lists: args.lists.as_deref().map(absolute).or(own.lists),

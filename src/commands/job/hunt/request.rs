@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::hunt::choices::{INSTANCES, Minimise, StrategyName};
+use crate::defects::hunt::choices::{Minimise, SCRIPTS, StrategyName};
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
-use crate::defects::hunt::{Ladder, Screening};
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::hunt::{AdaptiveLimits, Screening};
+use crate::defects::oracle::correctness::FindingKind;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::duration;
 
@@ -23,10 +23,10 @@ pub struct HuntRequest {
     pub strategy: StrategyName,
     /// A solver, as "NAME OPTION…" or "NAME@VERSION OPTION…"; may be repeated.
     pub solvers: Vec<SolverSpec>,
-    /// A file of sets of options by the names of solvers; for each instance, one of a solver's sets
+    /// A file of sets of options by the names of solvers; for each script, one of a solver's sets
     /// is drawn.
     pub options: Option<PathBuf>,
-    /// The part of the instances that solvers with tactics in their profiles (Z3) are asked about
+    /// The part of the scripts that solvers with tactics in their profiles (Z3) are asked about
     /// by one of these, (check-sat-using TACTIC); half of them in STORM's published tool.
     #[serde(default)]
     pub check_sat_using: f64,
@@ -36,9 +36,10 @@ pub struct HuntRequest {
     /// Continue the hunt in DIR; only when to stop may change.
     #[serde(skip)]
     pub resume: Option<PathBuf>,
-    /// How many instances at most, of a resumed hunt all together.
-    pub instances: Option<u64>,
-    /// CPU time of solvers, minimising included, after which no further instance is made; of a
+    /// How many scripts at most, of a resumed hunt all together.
+    #[serde(rename = "instances")]
+    pub scripts: Option<u64>,
+    /// CPU time of solvers, minimising included, after which no further script is made; of a
     /// resumed hunt all together.
     #[serde(with = "duration::optional", default)]
     pub budget: Option<Duration>,
@@ -47,7 +48,7 @@ pub struct HuntRequest {
     #[serde(with = "duration::optional", default)]
     pub time: Option<Duration>,
     /// End with the first defect of this kind.
-    pub until: Option<Kind>,
+    pub until: Option<FindingKind>,
     /// CPU time of each run [default: 8s where seeds are mutated, else 2s].
     #[serde(with = "duration::optional", default)]
     pub limit: Option<Duration>,
@@ -64,11 +65,11 @@ pub struct HuntRequest {
     /// How fresh formulas are made.
     #[serde(default)]
     pub fuzzsmt: FormulaParameters,
-    /// How the instances of the findings are made small.
+    /// How the scripts of the findings are made small.
     pub minimise: Minimise,
-    /// Decides all that is random: equal seeds give equal instances, whatever --jobs is.
+    /// Decides all that is random: equal seeds give equal scripts, whatever --jobs is.
     pub seed: u64,
-    /// Instances to ask about at once.
+    /// Scripts to ask about at once.
     pub jobs: NonZeroUsize,
     /// A file with more solver profiles.
     pub profiles: Option<PathBuf>,
@@ -83,18 +84,18 @@ impl HuntRequest {
         self.limit.unwrap_or_else(|| self.strategy.limit())
     }
 
-    /// How instances are screened. A limit that the user names holds for every run. Chains of
-    /// mutants gain nothing by the ladder, because a hard mutant's successors are hard too.
+    /// How scripts are screened. A limit that the user names holds for every run. Chains of
+    /// mutants gain nothing by adaptive limits, because a hard mutant's successors are hard too.
     pub(super) fn screening(&self) -> Screening {
         match (self.strategy, self.limit) {
             (StrategyName::None, _) => Screening::Off,
-            (StrategyName::Storm, None) => Screening::Ladder(Ladder::default()),
+            (StrategyName::Storm, None) => Screening::Adaptive(AdaptiveLimits::default()),
             _ => Screening::Servers,
         }
     }
 
-    /// How many instances at most.
-    pub(super) fn instances(&self) -> u64 {
-        self.instances.unwrap_or(INSTANCES)
+    /// How many scripts at most.
+    pub(super) fn scripts(&self) -> u64 {
+        self.scripts.unwrap_or(SCRIPTS)
     }
 }

@@ -23,7 +23,7 @@ use msf_support::random::{choose_front, rng_for};
 /// The most files whose literals are told to be read differently, one by one.
 const SHOWN_AMBIGUOUS: usize = 8;
 
-/// Sets the random choice of the order of seeds apart from those that make instances.
+/// Sets the random choice of the order of seeds apart from those that make scripts.
 const ORDER: (u32, u32) = (u32::MAX, u32::MAX);
 
 /// Where a seed is whose path starts at `folder`.

@@ -1,4 +1,4 @@
-//! A finding's instance made small, and what is to be said where it could not be.
+//! A finding's script made small, and what is to be said where it could not be.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::defects::oracle::OracleError;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 
-/// The smallest instance that shows a finding.
+/// The smallest script that shows a finding.
 #[derive(Debug)]
 pub(super) struct Small {
     pub(super) script: Script,
@@ -22,7 +22,7 @@ pub(super) struct Small {
 }
 
 impl Small {
-    /// The instance as it was found.
+    /// The script as it was found.
     pub(super) fn not_at_all(script: &Script, seconds: f64, why: Option<&str>) -> Small {
         let note = why.map(|why| format!("not reduced: {why}"));
         Small { script: script.clone(), seconds, note }
@@ -47,7 +47,7 @@ impl Small {
 }
 
 impl Store<'_> {
-    /// The smallest instance that still shows the finding, by STORM's bounds, then by our reducer,
+    /// The smallest script that still shows the finding, by STORM's bounds, then by our reducer,
     /// both under the truth.
     pub(super) fn made_small(
         &self,
@@ -95,7 +95,7 @@ impl Store<'_> {
 mod tests {
     use super::*;
     use crate::defects::hunt::source::Case;
-    use crate::defects::oracle::correctness::{Finding, Kind};
+    use crate::defects::oracle::correctness::{Finding, FindingKind};
     use crate::defects::oracle::scripted::Scripted;
     use crate::defects::oracle::testimony::Testimony;
     use msf_solvers::solver::answer::Answer;
@@ -105,14 +105,14 @@ mod tests {
     const FRAGILE: Scripted = Scripted::new("fragile", |_| Answer::Crash("signal 11".to_owned()));
 
     #[test]
-    fn a_result_that_is_not_smaller_gives_way_to_the_instance() {
+    fn a_result_that_is_not_smaller_gives_way_to_the_script_as_found() {
         let limit = Duration::from_secs(1);
         let original = Script::read("(declare-const p Bool)(assert p)(check-sat)");
         let larger = Script::read("(declare-const p Bool)(assert (and p p))(check-sat)");
         let testimony =
             Testimony::of(&FRAGILE, &original, limit, &Interrupt::new()).expect("nothing is run");
         let finding = Finding {
-            kind: Kind::Crash,
+            kind: FindingKind::Crash,
             solvers: vec!["fragile".to_owned()],
             because: String::new(),
             evidence: Vec::new(),

@@ -42,7 +42,7 @@ pub(in crate::commands::job) struct Keeping {
     pub(in crate::commands::job) out: PathBuf,
     /// CPU time of each run.
     pub(in crate::commands::job) limit: Duration,
-    /// How instances are made small.
+    /// How scripts are made small.
     pub(in crate::commands::job) minimise: Minimise,
     /// The bounds that STORM's minimising begins with.
     pub(in crate::commands::job) bounds: Bounds,
@@ -171,7 +171,7 @@ impl<'a> Store<'a> {
         AnswerCheck { provers: self.provers, limit: self.keeping.limit, interrupt: self.interrupt }
     }
 
-    /// The finding on the small instance if all solvers were asked about that and it shows there;
+    /// The finding on the small script if all solvers were asked about that and it shows there;
     /// else as it was found.
     fn shown<'f>(&self, found: &'f Found, small: &mut Small) -> anyhow::Result<Shown<'f>> {
         for script in [&small.script, &found.case.script] {
@@ -235,7 +235,7 @@ impl<'a> Store<'a> {
             because: finding.because.clone(),
             evidence: finding.evidence.clone(),
             seed: found.case.seed.clone(),
-            instance: u64::from(found.case.number),
+            script_number: u64::from(found.case.number),
             times: 1,
             once: shown.is_once(),
             unfinished: false,
@@ -250,7 +250,7 @@ impl<'a> Store<'a> {
         // An interrupt must not lose the finding.
         let page = shown.page(self.provers, defect.size_note.as_deref())?
             + &shown.in_safe_mode(self.judge()).unwrap_or_default();
-        write(&folder, names::INSTANCE, &whole)?;
+        write(&folder, names::SCRIPT, &whole)?;
         write(&folder, names::REDUCED, &reduced)?;
         if !assignment.is_empty() {
             write(&folder, "assignment.smt2", &assignment)?;

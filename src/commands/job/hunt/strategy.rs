@@ -13,7 +13,7 @@ use msf_smt::smtlib::fragment::Fragment;
 use msf_solvers::solver::fragments::readable_fragment;
 use msf_solvers::solver::profile::Profile;
 
-/// What makes instances of `seeds` for these solvers; STORM's first assignments come from `models`,
+/// What makes scripts of `seeds` for these solvers; STORM's first assignments come from `models`,
 /// if there are any.
 ///
 /// # Errors
@@ -29,7 +29,7 @@ pub(super) fn source<'a>(
             let settings = StormSettings {
                 bounds: args.storm.bounds(),
                 incremental: args.storm.incremental,
-                instances: None,
+                scripts: None,
                 seed: args.seed,
             };
             let storm = Storm::new(seeds, settings);

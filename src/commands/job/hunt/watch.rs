@@ -7,7 +7,7 @@ use msf_support::stderr::{progress, say};
 
 /// Is told how a hunt goes.
 pub(in crate::commands::job) trait Watch: Sync {
-    /// What was said of an instance; whichever thread asked tells it.
+    /// What was said of a script; whichever thread asked tells it.
     fn heard(&self, _testimonies: &[Testimony]) {}
 
     /// Where the hunt is, and what was found so far.

@@ -9,7 +9,7 @@ use anyhow::bail;
 use parking_lot::Mutex;
 
 use super::read_unchanged;
-use crate::defects::results::Instance;
+use crate::defects::results::ScriptFile;
 use msf_smt::text::log::{self, Entry, Position};
 
 /// Logs that stay in memory. Reading a log for each of its scripts would take quadratic time, and
@@ -74,17 +74,17 @@ pub(crate) fn split_file(file: PathBuf) -> Vec<PathBuf> {
     }
 }
 
-/// The same for an instance. We write no logs, so the instance of a defect stays as it is.
-pub(crate) fn split_instance(instance: Instance) -> Vec<Instance> {
+/// The same for a [`ScriptFile`]. We write no logs, so the script of a defect stays as it is.
+pub(crate) fn split_script_file(script_file: ScriptFile) -> Vec<ScriptFile> {
     let entries =
-        if instance.reduced.is_some() { Vec::new() } else { list_entries(&instance.path) };
+        if script_file.reduced.is_some() { Vec::new() } else { list_entries(&script_file.path) };
     if entries.is_empty() {
-        return vec![instance];
+        return vec![script_file];
     }
 
-    let of_entry = |entry: &Entry| Instance {
-        name: format!("{}:{}", instance.name, entry.start),
-        path: entry.path_in(&instance.path),
+    let of_entry = |entry: &Entry| ScriptFile {
+        name: format!("{}:{}", script_file.name, entry.start),
+        path: entry.path_in(&script_file.path),
         reduced: None,
         assignment: None,
     };

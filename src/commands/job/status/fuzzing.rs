@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use super::{Fuzzing, Kind, Newest, Phase, Standing, newest, since, written};
+use super::{Activity, Fuzzing, Newest, Phase, Standing, newest, since, written};
 use crate::defects::hunt::outcome::{Outcome, names as hunt_names};
 use crate::fuzzing::record::format::{DefectState, GenerationRow, Summary};
 use crate::fuzzing::record::{read_defects, read_lessons, read_summary};
@@ -65,7 +65,7 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
         phase,
         elapsed_seconds: elapsed(folder, phase, summary.as_ref()),
         budget_seconds: config.stop.budget.map(|budget| budget.as_secs_f64()),
-        kind: Kind::Fuzz(told),
+        kind: Activity::Fuzz(told),
         newest,
     })
 }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use super::{Hunting, Kind, Phase, Standing, newest, since, written};
+use super::{Activity, Hunting, Phase, Standing, newest, since, written};
 use crate::defects::hunt::outcome::{Outcome, names};
 use msf_support::storage::{RecordError, read_json};
 
@@ -15,8 +15,7 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
     let home = |number: &str| folder.join(names::FINDINGS).join(number);
     let scripts = outcome.defects.iter().filter_map(|defect| {
         let small = home(&defect.number).join(names::REDUCED);
-        let script =
-            if small.is_file() { small } else { home(&defect.number).join(names::INSTANCE) };
+        let script = if small.is_file() { small } else { home(&defect.number).join(names::SCRIPT) };
         script.is_file().then_some(script)
     });
     // What was worked since the numbers were last written is not among them yet.
@@ -28,9 +27,9 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
         phase,
         elapsed_seconds: outcome.wall_seconds + pending,
         budget_seconds: None,
-        kind: Kind::Hunt(Hunting {
+        kind: Activity::Hunt(Hunting {
             solvers: outcome.tally.answers.keys().cloned().collect(),
-            instances: outcome.tally.instances,
+            scripts: outcome.tally.scripts,
             solver_seconds: outcome.tally.solver_seconds + outcome.tally.minimising_seconds,
             findings: findings.len() as u64,
             alike: alike.len() as u64,

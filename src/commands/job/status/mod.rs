@@ -73,7 +73,7 @@ pub struct Standing {
     pub budget_seconds: Option<f64>,
     /// What is special to its kind.
     #[serde(flatten)]
-    pub kind: Kind,
+    pub kind: Activity,
     /// What was found last; nothing if nothing was.
     pub newest: Option<Newest>,
 }
@@ -81,7 +81,7 @@ pub struct Standing {
 /// A run of `fuzz`, or a hunt.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-pub enum Kind {
+pub enum Activity {
     /// A search for performance defects.
     Fuzz(Fuzzing),
     /// A hunt for wrong answers, wrong models and crashes.
@@ -131,8 +131,9 @@ pub struct Fuzzing {
 pub struct Hunting {
     /// The solvers that were asked.
     pub solvers: Vec<String>,
-    /// Instances that were made.
-    pub instances: u64,
+    /// Scripts that were made.
+    #[serde(rename = "instances")]
+    pub scripts: u64,
     /// CPU seconds of the solvers.
     pub solver_seconds: f64,
     /// Distinct findings.

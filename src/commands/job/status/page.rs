@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::ensure;
 use serde::Serialize;
 
-use super::{Fuzzing, Hunting, Kind, Newest, Phase, Standing, find};
+use super::{Activity, Fuzzing, Hunting, Newest, Phase, Standing, find};
 use crate::defects::reports::CauseReport;
 use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::defects::store::{OfRun, across_runs};
@@ -63,13 +63,13 @@ fn read_causes(run: &Path, confirmed: u64) -> Vec<CauseReport> {
 /// Confirmed performance defects with each cause once, and findings of hunts, over all.
 fn found_in(standings: &[Standing]) -> (u64, u64) {
     let counts = standings.iter().map(|standing| match &standing.kind {
-        Kind::Fuzz(run) => (run.confirmed, run.wrong_answers.unwrap_or(0)),
-        Kind::Hunt(hunt) => (0, hunt.findings),
+        Activity::Fuzz(run) => (run.confirmed, run.wrong_answers.unwrap_or(0)),
+        Activity::Hunt(hunt) => (0, hunt.findings),
     });
     let (confirmed, findings) = counts.fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1));
     let mut defects = Vec::new();
     for Standing { folder: run, kind, .. } in standings {
-        if let Kind::Fuzz(Fuzzing { target, confirmed, .. }) = kind {
+        if let Activity::Fuzz(Fuzzing { target, confirmed, .. }) = kind {
             defects.extend(read_causes(run, *confirmed).iter().map(|it| OfRun {
                 run,
                 target,
@@ -105,8 +105,8 @@ fn block(standing: &Standing) -> String {
     let mut lines =
         vec![format!("{}  {}, {}{of}", folder.display(), phase.name(), seconds(*elapsed_seconds))];
     match &standing.kind {
-        Kind::Fuzz(run) => fuzzing(run, *elapsed_seconds, &mut lines),
-        Kind::Hunt(hunt) => hunting(hunt, *elapsed_seconds, &mut lines),
+        Activity::Fuzz(run) => fuzzing(run, *elapsed_seconds, &mut lines),
+        Activity::Hunt(hunt) => hunting(hunt, *elapsed_seconds, &mut lines),
     }
     if let Some(Newest { assertion, file, seconds_ago }) = &standing.newest {
         lines.push(shortened(format!(
@@ -124,8 +124,8 @@ fn block(standing: &Standing) -> String {
 /// A hunt remembers its profiles. A run has them only in its recorded command line.
 fn offer_to_resume(Standing { folder, kind, .. }: &Standing) -> Offer {
     let offer = match kind {
-        Kind::Hunt(_) => Offer::of("hunt"),
-        Kind::Fuzz(_) => {
+        Activity::Hunt(_) => Offer::of("hunt"),
+        Activity::Fuzz(_) => {
             let command = read_environment(folder).map(|it| it.command).unwrap_or_default();
             Offer::of("fuzz").with_paths("--profiles", profiles_in(&command))
         }
@@ -171,8 +171,8 @@ fn hunting(hunt: &Hunting, elapsed: f64, lines: &mut Vec<String>) {
     lines.extend(wrapped(&hunt.solvers));
     lines.push(format!(
         "  {}{}, {} ({} probably the same as one of these)",
-        tallied(hunt.instances, "script"),
-        rate(hunt.instances, elapsed),
+        tallied(hunt.scripts, "script"),
+        rate(hunt.scripts, elapsed),
         tallied(hunt.findings, "finding"),
         hunt.alike,
     ));
@@ -236,7 +236,7 @@ mod tests {
             phase: Phase::Running,
             elapsed_seconds: 754.2,
             budget_seconds: Some(3600.0),
-            kind: Kind::Fuzz(Fuzzing {
+            kind: Activity::Fuzz(Fuzzing {
                 target: "z3str3".into(),
                 reference: "cvc4".into(),
                 variant: "diverse".into(),
@@ -271,9 +271,9 @@ mod tests {
             phase: Phase::Stopped,
             elapsed_seconds: 60.0,
             budget_seconds: None,
-            kind: Kind::Hunt(Hunting {
+            kind: Activity::Hunt(Hunting {
                 solvers: vec!["z3@5.4.1".into(), "cvc5@1.4.2".into()],
-                instances: 1,
+                scripts: 1,
                 solver_seconds: 3.0,
                 findings: 1,
                 alike: 2,
@@ -301,7 +301,7 @@ mod tests {
     #[test]
     fn lines_fit_a_terminal() {
         let mut wide = fuzz();
-        let Kind::Fuzz(run) = &mut wide.kind else { unreachable!("it is a run") };
+        let Activity::Fuzz(run) = &mut wide.kind else { unreachable!("it is a run") };
         (run.evaluations, run.candidates, run.lines) =
             (u64::MAX / 2, 12_345_678, Some(1_234_567_890));
         let page = block(&wide);

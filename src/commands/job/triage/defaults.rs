@@ -7,13 +7,13 @@ use anyhow::Context;
 
 use super::solvers::limits_of;
 use super::{TriageRequest, gather};
-use crate::commands::job::input::{read, split_instance};
+use crate::commands::job::input::{read, split_script_file};
 use crate::commands::job::place::is_within;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::reference::ReferenceSearch;
 use crate::commands::job::users_script::Reader;
 use crate::defects::oracle::judge::{Judge, Source};
-use crate::defects::results::{PathKind, instances_with_candidates};
+use crate::defects::results::{PathKind, script_files_with_candidates};
 use crate::defects::store::Store;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use msf_smt::text::log::find_origin;
@@ -118,9 +118,9 @@ pub(crate) fn choose_reference(
         .with_judge(Judge::new(&reading));
 
     // The triage itself reports the files that cannot be read.
-    let instances = instances_with_candidates(&request.inputs)?;
-    let instances: Vec<_> = instances.into_iter().flat_map(split_instance).collect();
-    let sample = instances.iter().step_by(instances.len().div_ceil(MOST_SCRIPTS).max(1));
+    let script_files = script_files_with_candidates(&request.inputs)?;
+    let script_files: Vec<_> = script_files.into_iter().flat_map(split_script_file).collect();
+    let sample = script_files.iter().step_by(script_files.len().div_ceil(MOST_SCRIPTS).max(1));
     let mut scripts = sample
         .filter_map(|it| reader.slow_part(&it.path, &read(&it.path).ok()?, limit).ok())
         .peekable();

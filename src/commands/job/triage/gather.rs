@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, bail, ensure};
 
 use super::{Given, TriageRequest};
-use crate::commands::job::input::{read as read_text, split_instance};
+use crate::commands::job::input::{read as read_text, split_script_file};
 use crate::commands::job::known::add_known;
 use crate::commands::job::patterns::known_at;
 use crate::commands::job::place::{is_same, is_within};
@@ -14,9 +14,9 @@ use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::queries::up_to;
-use crate::defects::results::{Instance, holds_defects, instances_with_candidates};
+use crate::defects::results::{ScriptFile, holds_defects, script_files_with_candidates};
 use crate::defects::store::import::Scope;
-use crate::defects::store::reuse::{Begun, Inputs, Placed};
+use crate::defects::store::reuse::{Begun, Inputs, ProbableMembers};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST, OF_ALL_DEFECTS};
 use crate::defects::store::{Examine, Found, Session, Store, Stored, import};
 use crate::fuzzing::config::RunConfig;
@@ -100,11 +100,12 @@ impl<'a> Runs<'a> {
         if self.are_merged() { roots.collect() } else { Vec::new() }
     }
 
-    /// The places of merged runs hold only under their own limit, and without further known causes.
-    pub(super) fn choose_placed(&self, args: &TriageRequest) -> Placed {
+    /// The probable causes of merged runs hold only under their own limit, and without further
+    /// known causes.
+    pub(super) fn choose_for_probable(&self, args: &TriageRequest) -> ProbableMembers {
         let holds =
             args.known.is_empty() && self.configs.iter().all(|(_, it)| it.limit == args.limit);
-        if self.are_merged() && holds { Placed::Counted } else { Placed::Checked }
+        if self.are_merged() && holds { ProbableMembers::Counted } else { ProbableMembers::Checked }
     }
 }
 
@@ -150,27 +151,28 @@ pub(super) fn inputs(
     runs: &Runs<'_>,
     given: &Given,
     reader: &Reader<'_>,
-    placed: Placed,
+    probable: ProbableMembers,
 ) -> anyhow::Result<Inputs> {
-    let instances = instances_with_candidates(&args.inputs)?;
-    let mut inputs = Inputs::new(placed);
+    let script_files = script_files_with_candidates(&args.inputs)?;
+    let mut inputs = Inputs::new(probable);
     for (root, config) in &runs.configs {
         inputs.add_run(migrations::read_store(root, &config.store_setting())?)?;
     }
 
     // The scripts of a run are no logs, and a merge leaves most of them unread.
-    let is_of_run = |it: &Instance| runs.configs.iter().any(|(root, _)| it.path.starts_with(root));
-    let split = |it: Instance| if is_of_run(&it) { vec![it] } else { split_instance(it) };
+    let is_of_run =
+        |it: &ScriptFile| runs.configs.iter().any(|(root, _)| it.path.starts_with(root));
+    let split = |it: ScriptFile| if is_of_run(&it) { vec![it] } else { split_script_file(it) };
 
-    for instance in instances.into_iter().flat_map(split) {
-        let path = &instance.path;
+    for script_file in script_files.into_iter().flat_map(split) {
+        let path = &script_file.path;
         let shown = path.display().to_string();
         if inputs.is_counted(&shown) {
             continue;
         }
 
         // A number alone does not say which of the merged runs has the script.
-        let name = if runs.are_merged() { shown.clone() } else { instance.name };
+        let name = if runs.are_merged() { shown.clone() } else { script_file.name };
         let loss = given.losses.get(path);
         let limit = loss.map(|it| it.limit);
         let found = Found { name, limit, path: shown, ..Found::default() };

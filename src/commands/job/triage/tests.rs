@@ -122,7 +122,7 @@ fn what_an_earlier_triage_found_out_stands_where_the_next_is_stopped() {
     let whole = triaged(&args, &user, None).expect("a result");
     let labels = |triage: &List| -> Vec<(String, bool, bool)> {
         let of = |defect: &DefectReport| {
-            (defect.instance.clone(), defect.confirmed.is_some(), defect.not_confirmed.is_some())
+            (defect.script.clone(), defect.confirmed.is_some(), defect.not_confirmed.is_some())
         };
         triage.defects.iter().map(of).collect()
     };
@@ -164,7 +164,7 @@ fn a_cause_is_known_by_its_triage_its_folder_its_reduced_script_or_any_script() 
             TriageRequest { known: vec![known], out: folder.path().join("again"), ..args.clone() };
         let again = triaged(&args, &Interrupt::new(), None).expect("a result");
         let is_known =
-            |it: &Dropped| it.instance == "suffix" && it.reason.to_string().contains("known");
+            |it: &Dropped| it.name == "suffix" && it.reason.to_string().contains("known");
         assert!(
             again.defects.len() == left && again.dropped.iter().any(is_known),
             "{:?}: {}",

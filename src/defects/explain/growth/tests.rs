@@ -111,7 +111,7 @@ fn fast_everywhere_and_a_single_step_are_no_law() {
 #[test]
 fn the_budget_ends_the_measurement() {
     let target = solver("target", |_| 2.0);
-    // Of 10 s the instance takes 2.06 s; each dimension has 3.97 s, and a run that has begun is
+    // Of 10 s the script takes 2.06 s; each dimension has 3.97 s, and a run that has begun is
     // finished.
     let growth = growth(&target, &solver("reference", |_| 0.02), 10);
     for along in &growth.dimensions {
@@ -123,7 +123,7 @@ fn the_budget_ends_the_measurement() {
 
 #[test]
 fn all_dimensions_together_exceed_the_budget_by_one_run_at_most() {
-    // Of 9 s the instance takes 8 s. The reference's run on the first copy uses up the rest.
+    // Of 9 s the script takes 8 s. The reference's run on the first copy uses up the rest.
     let growth = growth(&solver("target", |_| 4.0), &solver("reference", |_| 4.0), 9);
 
     assert!(growth.dimensions.len() > 1);

@@ -1,4 +1,4 @@
-//! How STORM makes instances.
+//! How STORM makes scripts.
 
 use serde::{Deserialize, Serialize};
 

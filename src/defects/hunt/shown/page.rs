@@ -9,7 +9,7 @@ use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::report::{Texts, markdown};
 use crate::defects::hunt::witness::Witness;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::model::without_own_options;
@@ -44,8 +44,8 @@ impl Shown<'_> {
             return written(&self.script, Dialect::SmtLib26, None);
         };
         let is_about_model = match (self.finding.kind, testimony.crash()) {
-            (Kind::InvalidModel | Kind::SolutionUnsoundness, _) => true,
-            (Kind::Crash, Some((_, CrashOn::Model | CrashOn::Once))) => testimony.form.model,
+            (FindingKind::InvalidModel | FindingKind::SolutionUnsoundness, _) => true,
+            (FindingKind::Crash, Some((_, CrashOn::Model | CrashOn::Once))) => testimony.form.model,
             _ => false,
         };
         let asking = is_about_model.then(|| prover.asking_for_model(&self.script)).flatten();
@@ -93,7 +93,7 @@ impl Shown<'_> {
     ) -> Result<String, PrintError> {
         let guilty = self.guilty(provers);
         let texts = Texts {
-            instance: &self.text(provers)?,
+            script: &self.text(provers)?,
             assignment: &self.assignment(),
             finding: &self.finding,
             dialect: guilty.map_or(Dialect::SmtLib26, |(prover, _)| prover.dialect()),
@@ -189,7 +189,7 @@ mod tests {
     use msf_smt::smtlib::parser::{ParseOptions, parse};
 
     #[test]
-    fn an_instance_is_read_again_as_its_solver_reads_it() {
+    fn a_script_is_read_again_as_its_solver_reads_it() {
         let read =
             |text: &str, dialect| parse(text, "test", &ParseOptions { dialect }).expect("a script");
         for literal in ["\\u{41}\\u{5c}x41", "plain"] {

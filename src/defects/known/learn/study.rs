@@ -4,7 +4,7 @@
 use rustc_hash::FxHashMap;
 
 use super::is_value;
-use crate::defects::known::pattern::{Pattern, Place};
+use crate::defects::known::pattern::{Pattern, PlaceholderKind};
 use crate::defects::known::sample::Sampler;
 use crate::defects::oracle::OracleError;
 use msf_smt::operator::declarations::{fresh_variable, taken_names};
@@ -32,7 +32,7 @@ pub(super) struct Study<'b> {
 #[derive(Default)]
 struct Draft {
     terms: Terms,
-    places: Vec<(Symbol, Place)>,
+    places: Vec<(Symbol, PlaceholderKind)>,
     /// The places of variables of the core that have to be the same term wherever they stand.
     linked: FxHashMap<TermId, TermId>,
     /// Where the places are that take more than literals.
@@ -96,8 +96,8 @@ impl Study<'_> {
         self.open(&draft)?;
         for (place, spot) in &draft.spots {
             let kind = &mut draft.places[*place].1;
-            if *kind == Place::NotLiteral && self.takes_literals(spot)? {
-                *kind = Place::Any;
+            if *kind == PlaceholderKind::NotLiteral && self.takes_literals(spot)? {
+                *kind = PlaceholderKind::Any;
             }
         }
         Ok(Pattern {
@@ -160,7 +160,7 @@ impl Study<'_> {
                 let takes_literals = self.takes_literals(&at)?;
                 let terms = &self.core.terms;
                 return Ok(if takes_literals {
-                    draft.place(terms.sort(term), Place::Literal)
+                    draft.place(terms.sort(term), PlaceholderKind::Literal)
                 } else {
                     draft.terms.import(terms, term)
                 });
@@ -169,7 +169,11 @@ impl Study<'_> {
         }
         // The pattern is to occur in its own core: where that has a literal, a place takes
         // literals.
-        let kind = if is_value(&self.core.terms, term) { Place::Any } else { Place::NotLiteral };
+        let kind = if is_value(&self.core.terms, term) {
+            PlaceholderKind::Any
+        } else {
+            PlaceholderKind::NotLiteral
+        };
         let place = draft.place(self.core.terms.sort(term), kind);
         // One that has to be the same term elsewhere, too, is replaced there, too.
         let spot = if is_free { at } else { Spot::Everywhere(term) };
@@ -260,7 +264,7 @@ fn replaced(terms: &mut Terms, root: TermId, path: &[usize], new: TermId) -> Ter
 
 impl Draft {
     /// A new place.
-    fn place(&mut self, sort: Sort, kind: Place) -> TermId {
+    fn place(&mut self, sort: Sort, kind: PlaceholderKind) -> TermId {
         let name = Symbol::new(&format!("p{}", self.places.len()));
         self.places.push((name, kind));
         self.terms.bound(name, sort)

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::defects::oracle::prover::Form;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 
 fn testimony(solver: &str, answer: &Answer, verdict: ModelVerdict) -> Testimony {
     let answers = if answer.is_solved() { vec![answer.name().to_owned()] } else { Vec::new() };
@@ -22,7 +22,7 @@ fn testimony(solver: &str, answer: &Answer, verdict: ModelVerdict) -> Testimony 
     }
 }
 
-fn accused(truth: Truth, testimonies: &[Testimony]) -> Vec<(Kind, String)> {
+fn accused(truth: Truth, testimonies: &[Testimony]) -> Vec<(FindingKind, String)> {
     judge(truth, None, testimonies)
         .into_iter()
         .map(|each| (each.kind, each.solvers.join("+")))
@@ -38,7 +38,7 @@ fn unsat_is_wrong_where_an_assignment_or_a_model_holds() {
     let unsat = testimony("wrong", &Answer::Unsat, ModelVerdict::None);
     let sat = testimony("right", &Answer::Sat, ModelVerdict::Satisfies);
     let timeout = testimony("slow", &Answer::Timeout, ModelVerdict::None);
-    let expected = [(Kind::RefutationUnsoundness, "wrong".to_owned())];
+    let expected = [(FindingKind::RefutationUnsoundness, "wrong".to_owned())];
     assert_eq!(accused(Truth::Unknown, &[unsat.clone(), sat, timeout.clone()]), expected);
     assert_eq!(accused(Truth::Satisfied, &[unsat.clone(), timeout.clone()]), expected);
     assert_eq!(accused(Truth::Unknown, &[unsat, timeout]), [], "alone it may be right");
@@ -52,11 +52,17 @@ fn a_refuted_model_is_unsound_only_against_an_unsat() {
     let wrong = |kind| (kind, "wrong".to_owned());
     assert_eq!(
         accused(Truth::Unknown, &[sat.clone(), unsat.clone()]),
-        [wrong(Kind::SolutionUnsoundness)]
+        [wrong(FindingKind::SolutionUnsoundness)]
     );
-    assert_eq!(accused(Truth::Unknown, std::slice::from_ref(&sat)), [wrong(Kind::InvalidModel)]);
-    let other = (Kind::RefutationUnsoundness, "other".to_owned());
-    assert_eq!(accused(Truth::Unknown, &[sat, unsat, holds]), [wrong(Kind::InvalidModel), other]);
+    assert_eq!(
+        accused(Truth::Unknown, std::slice::from_ref(&sat)),
+        [wrong(FindingKind::InvalidModel)]
+    );
+    let other = (FindingKind::RefutationUnsoundness, "other".to_owned());
+    assert_eq!(
+        accused(Truth::Unknown, &[sat, unsat, holds]),
+        [wrong(FindingKind::InvalidModel), other]
+    );
 }
 
 #[test]
@@ -64,7 +70,7 @@ fn the_solvers_own_check_counts_where_we_could_not_decide() {
     let mut sat = testimony("wrong", &Answer::Sat, ModelVerdict::Open("a quantifier".to_owned()));
     assert_eq!(accused(Truth::Unknown, std::slice::from_ref(&sat)), []);
     sat.own_check = Some(Answer::InvalidModel("no".to_owned()));
-    assert_eq!(accused(Truth::Unknown, &[sat]), [(Kind::InvalidModel, "wrong".to_owned())]);
+    assert_eq!(accused(Truth::Unknown, &[sat]), [(FindingKind::InvalidModel, "wrong".to_owned())]);
 }
 
 #[test]
@@ -72,8 +78,8 @@ fn without_a_model_contradicting_solvers_disagree_and_the_minority_is_named() {
     let sat = testimony("a", &Answer::Sat, ModelVerdict::Open("a quantifier".to_owned()));
     let unsat = |name| testimony(name, &Answer::Unsat, ModelVerdict::None);
     let all = [sat, unsat("b"), unsat("c")];
-    assert_eq!(accused(Truth::Unknown, &all), [(Kind::Disagreement, "a".to_owned())]);
-    assert_eq!(accused(Truth::Unknown, &all[..2]), [(Kind::Disagreement, "a+b".to_owned())]);
+    assert_eq!(accused(Truth::Unknown, &all), [(FindingKind::Disagreement, "a".to_owned())]);
+    assert_eq!(accused(Truth::Unknown, &all[..2]), [(FindingKind::Disagreement, "a+b".to_owned())]);
 }
 
 #[test]
@@ -88,7 +94,7 @@ fn crashes_are_findings_and_refusals_and_timeouts_are_none() {
     assert_eq!(findings.len(), 1);
     assert_eq!(
         (findings[0].kind, &findings[0].evidence[..]),
-        (Kind::Crash, &["signal 11".to_owned()][..])
+        (FindingKind::Crash, &["signal 11".to_owned()][..])
     );
 }
 
@@ -115,7 +121,7 @@ fn an_incremental_script_is_judged_question_by_question() {
     "sat".clone_into(&mut other.answers[1]);
     assert_eq!(
         accused(Truth::Unknown, &[wrong, other]),
-        [(Kind::Disagreement, "other+wrong".to_owned())]
+        [(FindingKind::Disagreement, "other+wrong".to_owned())]
     );
 }
 
@@ -141,21 +147,21 @@ fn a_wrong_model_is_one_finding_whether_or_not_another_solver_says_unsat() {
         because: String::new(),
         evidence: Vec::new(),
     };
-    let model = finding(Kind::InvalidModel, "a");
-    assert!(model.is_like(&finding(Kind::SolutionUnsoundness, "a")));
+    let model = finding(FindingKind::InvalidModel, "a");
+    assert!(model.is_like(&finding(FindingKind::SolutionUnsoundness, "a")));
     assert!(
-        !model.is_like(&finding(Kind::SolutionUnsoundness, "b")),
+        !model.is_like(&finding(FindingKind::SolutionUnsoundness, "b")),
         "another solver is another finding"
     );
-    assert!(!model.is_like(&finding(Kind::RefutationUnsoundness, "a")));
-    assert!(!finding(Kind::Crash, "a").is_like(&model));
+    assert!(!model.is_like(&finding(FindingKind::RefutationUnsoundness, "a")));
+    assert!(!finding(FindingKind::Crash, "a").is_like(&model));
     let all = Finding {
         solvers: vec!["a".to_owned(), "b".to_owned()],
-        ..finding(Kind::Disagreement, "a")
+        ..finding(FindingKind::Disagreement, "a")
     };
     assert!(
-        finding(Kind::Disagreement, "b").is_like(&all)
-            && !finding(Kind::Disagreement, "c").is_like(&all)
+        finding(FindingKind::Disagreement, "b").is_like(&all)
+            && !finding(FindingKind::Disagreement, "c").is_like(&all)
     );
 }
 
@@ -171,6 +177,6 @@ fn what_a_tactic_leaves_open_is_no_incompleteness() {
             .map(|each| each.kind)
             .collect::<Vec<_>>()
     };
-    assert_eq!(kinds("z3@4.8.10 smt.arith.solver=2"), [Kind::Incompleteness]);
+    assert_eq!(kinds("z3@4.8.10 smt.arith.solver=2"), [FindingKind::Incompleteness]);
     assert_eq!(kinds("z3@4.8.10 check-sat-using=dom-simplify"), []);
 }

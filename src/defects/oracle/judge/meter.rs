@@ -9,7 +9,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::unsat_core::unsat_core;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::process::Interrupt;
 
 /// Counts runs, from several threads.

@@ -9,7 +9,7 @@ use crate::defects::oracle::optima::{Optimum, read_optima};
 use crate::defects::oracle::prover::{Question, Reply};
 use crate::defects::oracle::queries::spread;
 use msf_solvers::evaluate::behaviour::work_in;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::{is_starved, ran_out};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::statistics::statistics;

@@ -4,7 +4,7 @@ use super::thresholds::{slower_than, still_slower_than};
 use super::*;
 use crate::defects::oracle::scripted::Scripted;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 
 const SECOND: Duration = Duration::from_secs(1);

@@ -11,7 +11,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::{Judge, Run};
 use crate::defects::oracle::prover::{Prover, Question};
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 
 /// What a run of a confirmation is for, in the order of the report.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]

@@ -1,13 +1,13 @@
 use std::sync::Mutex;
 
 use super::*;
-use crate::defects::oracle::evidence::{Inputs, Instance};
+use crate::defects::oracle::evidence::{Inputs, PrintedScript};
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::profile::Stability;
 use crate::defects::oracle::prover::Reply;
 use crate::defects::reports::evidence::markdown;
 use msf_smt::smtlib::dialect::Dialect;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 
 const SCRIPT: &str =
     "(set-logic QF_S)\n(declare-fun x () String)\n(assert (= (str.len x) 2))\n(check-sat)\n";
@@ -257,11 +257,11 @@ fn an_interrupted_confirmation_resumes_without_repeating_runs() {
 #[test]
 fn a_report_is_ready_to_paste() {
     let confirmed = confirmed(&SLOW, &QUICK_SAT, &[&SAYS_SAT]);
-    let instance = Instance { dialect: "smtlib-2.5".into(), text: SCRIPT.into() };
+    let printed = PrintedScript { dialect: "smtlib-2.5".into(), text: SCRIPT.into() };
     let other =
-        Instance { dialect: "smtlib-2.6".into(), text: SCRIPT.replace("QF_S)", "QF_SLIA)") };
+        PrintedScript { dialect: "smtlib-2.6".into(), text: SCRIPT.replace("QF_S)", "QF_SLIA)") };
     let machine = Machine { processor: "a processor".into(), cores: 2, system: "a system".into() };
-    let inputs = Inputs { for_target: instance, for_reference: other, machine };
+    let inputs = Inputs { for_target: printed, for_reference: other, machine };
     insta::assert_snapshot!(markdown(&confirmed, &inputs, None));
 }
 

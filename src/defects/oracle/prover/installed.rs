@@ -9,7 +9,7 @@ use crate::defects::oracle::model::{asking_as, without_own_options};
 use crate::defects::oracle::refusal::name_command;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::written;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::{RunOptions, Solver};
@@ -59,7 +59,7 @@ impl InstalledProver {
     }
 
     /// The command line as a reader can repeat it: the program's name, or the path of one that the
-    /// user has somewhere, and the instance as `instance.smt2`.
+    /// user has somewhere, and the script as `instance.smt2`.
     fn command_line(&self, text: &str, options: RunOptions) -> String {
         let command = self.solver.command_for(text, Path::new("instance.smt2"), options);
         let is_the_users = matches!(self.solver.profile.source, Source::Path { .. });

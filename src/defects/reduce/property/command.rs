@@ -8,14 +8,14 @@ use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{
     Command, Exit, Interrupt, Limits, ProcessError, Run, Scratch, Stopped, find_program, run,
 };
 
 /// The file that the program is shown.
-const INSTANCE: &str = "instance.smt2";
+const SCRIPT: &str = "instance.smt2";
 /// Where the file's name goes in the command, instead of at its end.
 const PLACE: &str = "{}";
 /// Lines of the program's standard error that are kept.
@@ -108,12 +108,12 @@ impl<'a> ExitCode<'a> {
             return Ok(None);
         };
         let scratch = Scratch::new()?;
-        let instance = scratch.path().join(INSTANCE);
-        fs::write(&instance, text).map_err(|source| ProcessError::Scratch {
+        let script_file = scratch.path().join(SCRIPT);
+        fs::write(&script_file, text).map_err(|source| ProcessError::Scratch {
             folder: scratch.path().to_owned(),
             source,
         })?;
-        let path = msf_support::shell::quote(&instance.display().to_string());
+        let path = msf_support::shell::quote(&script_file.display().to_string());
         let line = if self.command.contains(PLACE) {
             self.command.replace(PLACE, &path)
         } else {

@@ -8,7 +8,7 @@ use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{Prover, Question};
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::process::Interrupt;
 
 /// A quick check gives the good version so many times what the input took, and the least time at

@@ -19,7 +19,7 @@ use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::{Judge, RunLog, Source, Symptom, Thresholds};
 use crate::defects::oracle::prover::{Prover, Question};
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;

@@ -16,7 +16,7 @@ use rustc_hash::FxHashSet;
 
 use crate::defects::reduce::edit::{Draft, Edit};
 use crate::defects::reduce::search::{Search, Stop};
-use crate::defects::reduce::terms::{Kind, can_stand_for, levels};
+use crate::defects::reduce::terms::{StandIn, can_stand_for, levels};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::sort::Sort;
 use msf_smt::smtlib::term::{Head, TermId};
@@ -100,12 +100,12 @@ impl Search<'_> {
 /// and `true`; of a bit-vector of any width 0 and 1; an array, a function and a declared sort have
 /// none), each child of its sort, and the end of each chain that begins at a child.
 fn substitutes(draft: &mut Draft, term: TermId) -> Vec<Edit> {
-    let mut edits = Kind::Constant.edits(draft, term);
+    let mut edits = StandIn::Constant.edits(draft, term);
     if draft.script.terms.sort(term) == Sort::BOOL {
         // Elsewhere `true` is the simpler one: an assertion of it goes.
         edits.reverse();
     }
-    edits.extend(Kind::Argument.edits(draft, term));
+    edits.extend(StandIn::Argument.edits(draft, term));
     let script = &draft.script;
     let ends = script.terms.arguments(term).iter().filter_map(|&child| end_of_chain(script, child));
     for end in ends.filter(|&end| can_stand_for(script, end, term)) {

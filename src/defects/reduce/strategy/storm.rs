@@ -1,24 +1,24 @@
 //! STORM's minimisation (Algorithm 2): binary search for the fewest assertions, then for the least
 //! depth.
 //!
-//! STORM makes new instances within each bound by running its fuzzer on the instance again; here an
-//! instance within a bound is a random part of the script: some of its assertions, cut at a depth.
-//! Atoms are cut like all terms.
+//! STORM makes new scripts within each bound by running its fuzzer on the script again; here one
+//! within a bound is a random part of the script: some of its assertions, cut at a depth. Atoms are
+//! cut like all terms.
 
 use crate::defects::reduce::edit::{Draft, Edit};
 use crate::defects::reduce::search::{Search, Stop};
 use crate::defects::reduce::size::depth;
-use crate::defects::reduce::terms::{Kind, levels};
+use crate::defects::reduce::terms::{StandIn, levels};
 use msf_smt::smtlib::script::Script;
 use msf_support::random::{choose_front, rng_for};
 
-/// Instances that are tried within each bound. The paper makes NM (300 to 1000) new instances; ours
+/// Scripts that are tried within each bound. The paper makes NM (300 to 1000) new scripts; ours
 /// are only parts of one script, so fewer suffice.
-const INSTANCES: u32 = 16;
+const SCRIPTS: u32 = 16;
 
 impl Search<'_> {
     /// Binary search for the least bound on assertions, then for the least bound on depth, within
-    /// which one of some random instances has the property. `seed` decides them.
+    /// which one of some random scripts has the property. `seed` decides them.
     pub(super) fn by_storm(&mut self, seed: u64) -> Result<(), Stop> {
         self.least_bound(seed, |script| script.assertions().count(), some_assertions)?;
         self.least_bound(seed, depth, cut)
@@ -34,9 +34,9 @@ impl Search<'_> {
         let mut high = measure(self.best());
         while low < high {
             let middle = usize::midpoint(low, high);
-            let instances: Vec<Script> =
-                (0..INSTANCES).map(|slot| within(self.best(), middle, seed, slot)).collect();
-            if self.first(instances)?.is_some() {
+            let scripts: Vec<Script> =
+                (0..SCRIPTS).map(|slot| within(self.best(), middle, seed, slot)).collect();
+            if self.first(scripts)?.is_some() {
                 high = measure(self.best()).min(middle);
             } else {
                 low = middle + 1;
@@ -62,7 +62,7 @@ fn cut(script: &Script, most: usize, seed: u64, slot: u32) -> Script {
     let mut rng = rng_for(seed, most as u32, slot);
     let mut edits = Vec::new();
     for term in levels(script).into_iter().nth(most).unwrap_or_default() {
-        let mut ways: Vec<Edit> = [Kind::Constant, Kind::Variable, Kind::Fresh]
+        let mut ways: Vec<Edit> = [StandIn::Constant, StandIn::Variable, StandIn::Fresh]
             .iter()
             .flat_map(|kind| kind.edits(&mut draft, term))
             .collect();

@@ -3,7 +3,7 @@
 
 use super::{Basis, Issue};
 use crate::defects::oracle::judge::Symptom;
-use crate::defects::reports::rank::split_folded;
+use crate::defects::reports::rank::split_ranked_last;
 use crate::defects::reports::{DefectReport, Evidence, List, Member};
 use msf_support::markdown::{Table, plain};
 use msf_support::number::counted;
@@ -27,13 +27,14 @@ impl List {
         Some(self.text(defect)?.markdown + &stuck.unwrap_or_default())
     }
 
-    /// One issue with each cause once. Known limits are left out, and folded defects are counted.
-    /// What an issue has no room for follows as comments. There is no text if no defect remains.
+    /// One issue with each cause once. Known limits are left out, and those ranked last are
+    /// counted. What an issue has no room for follows as comments. There is no text if no defect
+    /// remains.
     pub(crate) fn combined_issue(&self) -> Vec<String> {
         let reportable = self.defects.iter().filter(|defect| !defect.cause.known_limit);
         let all: Vec<_> =
             reportable.filter_map(|defect| Some((defect, self.text(defect)?))).collect();
-        let (texts, _) = split_folded(&all, |(defect, _)| defect.cause.folded);
+        let (texts, _) = split_ranked_last(&all, |(defect, _)| defect.cause.doubt);
         if texts.is_empty() {
             return Vec::new();
         }
@@ -54,7 +55,7 @@ impl List {
             })
             .left("cause", |(defect, _)| defect.cause.headline_cell())
             .left("stuck in", |(defect, _)| defect.cause.function_cell());
-        let head = format!("{target}: {defects}{origin}\n\n{table}{}", self.folded_items());
+        let head = format!("{target}: {defects}{origin}\n\n{table}{}", self.ranked_last_items());
 
         let sections: Vec<String> = texts
             .iter()
@@ -78,11 +79,11 @@ impl List {
 
     fn text(&self, defect: &DefectReport) -> Option<Text> {
         // Our own text shows whether anything was reduced, but a user knows the size of the file.
-        let (file, reduced) = (defect.as_found.text.len(), defect.instance.len());
+        let (file, reduced) = (defect.as_found.text.len(), defect.script.len());
         let found_bytes = defect.members.first().map(|member| member.found.bytes);
         let issue = Issue {
             title: &defect.title,
-            instance: &defect.instance,
+            script: &defect.script,
             found_bytes: found_bytes
                 .map(|printed| if printed.min(file) > reduced { file } else { printed }),
             is_reduced: defect.members.first().is_some_and(Member::is_reduced),

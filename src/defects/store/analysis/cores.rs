@@ -122,7 +122,7 @@ impl<'a> Cores<'a> {
 }
 
 impl Analysis<'_> {
-    /// Learns the pattern of a witness. There is no fact if the step's time ran out.
+    /// Learns the pattern of a reduced script. There is no fact if the step's time ran out.
     pub(in crate::defects::store) fn learn_pattern(
         &self,
         entry: &Entry,

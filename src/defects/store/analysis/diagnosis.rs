@@ -17,7 +17,7 @@ use crate::defects::reports::{Diagnosis, Onset, Robustness};
 use crate::defects::store::signature::Pairing;
 use crate::defects::store::{Dismissal, Entry, Fact};
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 
 /// The target is usually sampled for this long, unless the limit is shorter or a trial is longer.
 const LONGEST_SAMPLE: Duration = Duration::from_secs(1);

@@ -68,9 +68,9 @@ impl Analysis<'_> {
         let quick = self.quick_property()?;
         let careful = self.careful_property();
 
-        // Most candidates of a search are answered soon after the ladder's last step, so they get
+        // Most candidates of a search are answered soon after screening's last step, so they get
         // the longer check first.
-        let first_check = if entry.found.individual.is_some() { &careful } else { &quick };
+        let first_check = if entry.found.bred_as.is_some() { &careful } else { &quick };
         let script = match self.normalise(entry, first_check)? {
             Ok(script) => script,
             Err(why) => return Ok(why.into()),
@@ -185,9 +185,7 @@ impl Analysis<'_> {
         let interrupt = self.work.interrupt;
         Ok(match slow.judge(script, Rigour::Look, interrupt)? {
             Judgement::Holds => None,
-            Judgement::TargetAnswers if entry.found.individual.is_some() => {
-                Some(Dismissal::Answered)
-            }
+            Judgement::TargetAnswers if entry.found.bred_as.is_some() => Some(Dismissal::Answered),
             // Only new processes dismiss a user's script. The log may have their runs.
             _ if self.thresholds.is_users() => {
                 match slow.judge(script, Rigour::Input, interrupt)? {

@@ -21,7 +21,7 @@ use msf_solvers::solver::process::Interrupt;
 const AT_ONCE: Duration = Duration::from_millis(15);
 
 /// Against another build, a first reduction may end early at a script of so many bytes. The last
-/// steps cost most, and are worth it only for the witness that is reported.
+/// steps cost most, and are worth it only for the script that is reported.
 const SMALL_BYTES: usize = 220;
 /// The size at which it may end if the changed function is known. A smaller script then tells no
 /// more about the cause.
@@ -35,7 +35,7 @@ struct Attempt {
 
 impl Analysis<'_> {
     /// Reduces a candidate, or dismisses it. After an interrupt the fact is a narrowed form, from
-    /// which the next reduction goes on. A witness that cannot be reduced further gets no fact.
+    /// which the next reduction goes on. A script that cannot be reduced further gets no fact.
     pub(in crate::defects::store) fn reduce(&self, entry: &Entry) -> Result<Option<Fact>> {
         let mut analysis = self.fit_limits(entry.script())?;
         let mut attempt = analysis.run_reducer(entry.script(), entry)?;
@@ -76,7 +76,7 @@ impl Analysis<'_> {
 
     fn conclude(&self, entry: &Entry, attempt: Attempt) -> Result<Fact> {
         let Reduction { script, ended, unsure, nearest, .. } = attempt.reduction;
-        let described = self.describe_witness(&script);
+        let described = self.describe_reduced(&script);
         if self.work.interrupt.is_set() {
             let script = Stored(unsure.map_or(script, |(reached, _)| reached));
             let form = Form { script, signature: entry.signature().cloned() };
@@ -99,7 +99,7 @@ impl Analysis<'_> {
     }
 
     /// Measures what a reduced script is grouped by.
-    pub(super) fn describe_witness(&self, script: &Script) -> Result<(Form, Shares)> {
+    pub(super) fn describe_reduced(&self, script: &Script) -> Result<(Form, Shares)> {
         let slow = self.quick_property()?;
         let looks_slow = |script: &Script| self.looks_slow(&slow, script);
         let is_slow = |script: &Script| -> Result<bool> {
@@ -110,7 +110,7 @@ impl Analysis<'_> {
         // A command that the larger script needed may do nothing for the reduced one.
         let mut script = drop_unneeded_commands(script, &is_slow)?;
         let (rewritten, mut missing) = self.find_missing_rewrites(script.clone(), &looks_slow)?;
-        // A witness must contain the rewrite that it is named after.
+        // A reduced script must contain the rewrite that it is named after.
         if !missing.iter().all(|operator| has_named(&script, operator)) {
             if is_slow(&rewritten)? {
                 script = rewritten;
@@ -140,8 +140,8 @@ impl Analysis<'_> {
     }
 
     fn run_reducer(&self, script: &Script, entry: &Entry) -> Result<Result<Attempt, Dismissal>> {
-        // The ladder's last step, which found a search's candidate, is shorter than the limit.
-        let is_untested = entry.reduced.is_none() && entry.found.individual.is_some();
+        // Screening's last step, which found a search's candidate, is shorter than the limit.
+        let is_untested = entry.reduced.is_none() && entry.found.bred_as.is_some();
         if is_untested && self.target_answers(script, self.thresholds.limit)? {
             return Ok(Err(Dismissal::Answered));
         }
@@ -197,9 +197,9 @@ impl Analysis<'_> {
 /// Lets a reduced script be grouped by the same kind of evidence as before.
 fn keep_grouping(entry: &Entry, signature: &mut Signature) {
     match entry.diagnosis() {
-        // One disturbed run must not part a witness from the scripts that were diagnosed like it.
+        // One disturbed run must not part a reduced script from those that were diagnosed like it.
         Some(earlier) if signature.diagnosis.is_none() => signature.set_diagnosis(earlier.clone()),
-        // The other witnesses of an older store have no diagnosis to compare with.
+        // The other reduced scripts of an older store have no diagnosis to compare with.
         None if entry.reduced.is_some() => signature.diagnosis = None,
         _ => {}
     }

@@ -154,7 +154,7 @@ fn a_reduced_script_has_its_own_diagnosis() {
 }
 
 #[test]
-fn a_witness_contains_the_rewrite_that_it_is_named_after() {
+fn a_reduced_script_contains_the_rewrite_that_it_is_named_after() {
     let mut solvers = Releases::new(|it| {
         slow_if(it.release == 4 && (it.text.contains("str.at") || it.text.contains("str.substr")))
     });
@@ -163,7 +163,7 @@ fn a_witness_contains_the_rewrite_that_it_is_named_after() {
         _ => [term, term],
     };
 
-    let (form, _) = solvers.analyse(|it| it.describe_witness(&script(AT)));
+    let (form, _) = solvers.analyse(|it| it.describe_reduced(&script(AT)));
     assert!(form.signature.expect("a signature").rewrites.operators.iter().eq(["str.substr"]));
     assert!(has_named(&form.script.0, "str.substr"));
 }
@@ -212,7 +212,7 @@ fn a_script_is_reduced_whole_if_narrowing_has_dropped_an_option_that_it_needs() 
 }
 
 #[test]
-fn a_witness_of_an_older_store_stays_grouped_by_its_operators() {
+fn a_reduced_script_of_an_older_store_stays_grouped_by_its_operators() {
     let solvers = Releases::new(|it| slow_if(it.release == 4 && it.text.contains("str.at")));
     let mut entry = candidate(AT);
     entry.apply(Fact::Reduced(Box::new(Reduced::imported(script(AT)))));

@@ -7,11 +7,11 @@ use crate::defects::store::link::{ALIKE, Link};
 use crate::defects::store::operators::is_specific;
 use crate::defects::store::signature::{Pairing, Signature};
 
-/// Two witnesses whose stacks are less alike than this are stuck in different code.
+/// Two reduced scripts whose stacks are less alike than this are stuck in different code.
 const UNLIKE: f64 = 0.3;
-/// The stacks of two witnesses that share no operator must be so alike.
+/// The stacks of two reduced scripts that share no operator must be so alike.
 const VERY_ALIKE: f64 = 0.6;
-/// The witnesses of a cause whose stacks are compared.
+/// The reduced scripts of a cause whose stacks are compared.
 const MOST_COMPARED: usize = 8;
 /// Operators, and those that solvers define by them.
 const DEFINING: [(&str, &[&str]); 4] = [
@@ -30,10 +30,10 @@ pub(super) fn by_resemblance(pair: &Pair<'_>) -> Ruling {
 }
 
 impl Pair<'_> {
-    /// How alike the candidate's stacks are to the nearest witness's.
+    /// How alike the candidate's stacks are to the nearest reduced script's.
     pub(super) fn stack_likeness(&self) -> Option<f64> {
         let ours = &self.candidate.reduced.as_ref()?.stacks;
-        let compared = self.witnesses.iter().take(MOST_COMPARED);
+        let compared = self.reduced.iter().take(MOST_COMPARED);
         compared.filter_map(|it| likeness(ours, &it.reduced.as_ref()?.stacks)).reduce(f64::max)
     }
 
@@ -66,14 +66,14 @@ impl Pair<'_> {
     }
 
     /// Of several missing rewrites, any may be at fault. Two parts of one script are each slow
-    /// without the other, so a guess also needs a witness from another script.
+    /// without the other, so a guess also needs one that was reduced from another script.
     fn may_guess(&self) -> bool {
         self.rewrite_causes <= 1
-            && self.witnesses.iter().any(|it| it.found.text != self.candidate.found.text)
+            && self.reduced.iter().any(|it| it.found.text != self.candidate.found.text)
     }
 
     fn link_by_pattern(&self) -> Option<Link> {
-        let mut patterns = self.witnesses.iter().filter_map(|it| it.pattern.as_ref());
+        let mut patterns = self.reduced.iter().filter_map(|it| it.pattern.as_ref());
         patterns.any(|(_, it)| it.occurs(self.candidate.script())).then_some(Link::Pattern)
     }
 
@@ -86,10 +86,10 @@ impl Pair<'_> {
             return Some(Link::Stacks(alike));
         }
 
-        let mut witnesses = self.witnesses.iter().filter_map(|it| it.signature());
-        let is_like_one = witnesses
+        let mut signatures = self.reduced.iter().filter_map(|it| it.signature());
+        let is_like_one = signatures
             .any(|it| !it.operators.is_empty() && it.operators.is_subset(&signature.operators));
-        (is_like_one && self.candidate.reduced.is_none()).then_some(Link::Witness)
+        (is_like_one && self.candidate.reduced.is_none()).then_some(Link::AnotherScript)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Confirms a witness, and compares the target with another version on it.
+//! Confirms a reduced script, and compares the target with another version on it.
 
 use std::time::Duration;
 

@@ -33,7 +33,7 @@ impl Session {
         Ok(location)
     }
 
-    /// Adds to a witness's explanation what this session can measure.
+    /// Adds to a reduced script's explanation what this session can measure.
     pub(super) fn complete_explanation(
         &self,
         entry: &Entry,

@@ -13,21 +13,21 @@ use msf_smt::smtlib::term::Head;
 use msf_support::markdown::code;
 
 impl Signature {
-    /// Describes a cause by its witness's `script`: operators are spelled as there, and its rare
+    /// Describes a cause by its reduced `script`: operators are spelled as there, and its rare
     /// sorts are named.
     pub(in crate::defects::store) fn summarise(
         &self,
-        witness: Option<&Signature>,
+        reduced: Option<&Signature>,
         script: &Script,
     ) -> String {
-        if let Some(growing) = witness.and_then(|it| it.growing.as_ref()) {
+        if let Some(growing) = reduced.and_then(|it| it.growing.as_ref()) {
             return growing.describe();
         }
 
         let mut details: Vec<String> = unusual_features(script).into_iter().map(code).collect();
         // A missing rewrite is named by the outer term, which hides an open range inside it.
         let has_open_range = |it: &Signature| it.operators.contains(OPEN_RANGE);
-        if witness.is_some_and(has_open_range) && !has_open_range(self) {
+        if reduced.is_some_and(has_open_range) && !has_open_range(self) {
             details.push(describe_operator(OPEN_RANGE, None));
         }
         if self.rewrites.is_empty() && self.operators.contains(MEMBERSHIP) {

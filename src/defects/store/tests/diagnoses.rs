@@ -10,7 +10,7 @@ use crate::defects::oracle::performance::Verdict;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::verification::{Trust, Verification};
 use crate::defects::reports::issue::tests::confirmed;
-use crate::defects::reports::{DefectReport, Diagnosis, Fold, Robustness};
+use crate::defects::reports::{DefectReport, Diagnosis, Doubt, Robustness};
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::settings::{OptionChange, OptionChangeKind};
 
@@ -36,7 +36,7 @@ pub(super) fn signature(atom: &str, diagnosis: Diagnosis) -> Signature {
 }
 
 fn add_reduced(store: &mut Store, atom: &str, diagnosis: Diagnosis) -> usize {
-    witness(store, atom, |it| it.form.signature = Some(signature(atom, diagnosis)))
+    add_reduced_with(store, atom, |it| it.form.signature = Some(signature(atom, diagnosis)))
 }
 
 fn add_unreduced(store: &mut Store, atom: &str, diagnosis: Diagnosis) -> usize {
@@ -47,7 +47,8 @@ fn add_unreduced(store: &mut Store, atom: &str, diagnosis: Diagnosis) -> usize {
     id
 }
 
-/// Confirms a witness whose answer this solver verifies. The target fails on so many of ten seeds.
+/// Confirms a reduced script whose answer this solver verifies. The target fails on so many of ten
+/// seeds.
 fn judge(store: &mut Store, id: usize, verifier: &str, target_fails: u32) {
     let mut confirmed = confirmed("z3@5.4.1");
     confirmed.verification = match verifier {
@@ -174,10 +175,10 @@ fn a_known_defect_covers_its_component_only_in_the_same_build() {
 }
 
 #[test]
-fn a_known_defect_that_is_folded_or_fixed_hides_no_regression() {
-    let mut folded = second_night("nobody");
-    add_reduced(&mut folded, BOTH, strings_since("2"));
-    assert_eq!(folded.causes().count(), 1);
+fn a_known_defect_that_is_ranked_last_or_fixed_hides_no_regression() {
+    let mut ranked_last = second_night("nobody");
+    add_reduced(&mut ranked_last, BOTH, strings_since("2"));
+    assert_eq!(ranked_last.causes().count(), 1);
 
     let mut fixed = second_night("cvc5");
     add_unreduced(&mut fixed, BOTH, strings_since("2"));
@@ -192,12 +193,12 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
     let mut store = of(&[]);
     let experimental =
         Signature { support: Support::Experimental, ..signature(AT, strings_since("2")) };
-    witness(&mut store, AT, |it| it.form.signature = Some(experimental));
+    add_reduced_with(&mut store, AT, |it| it.form.signature = Some(experimental));
     add_reduced(&mut store, NUMBER, strings_since("3"));
     add_reduced(&mut store, ATOMS[5], strings_since("4"));
     let mut probe = signature(BOTH, strings_since("5"));
     probe.rewrites.operators.insert("str.at".into());
-    witness(&mut store, BOTH, |it| it.form.signature = Some(probe));
+    add_reduced_with(&mut store, BOTH, |it| it.form.signature = Some(probe));
     store.entries[3].found.origin = Origin::Probe;
     add_reduced(&mut store, "(str.prefixof a a)", strings_since("6"));
     for (id, verifier, fails) in
@@ -223,7 +224,7 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
     assert_eq!(list.combined_issue().concat().matches("\n## ").count(), 1);
 
     let unverified = &list.defects[2];
-    assert_eq!(unverified.cause.folded, Some(Fold::Unverified));
+    assert_eq!(unverified.cause.doubt, Some(Doubt::Unverified));
     let issue = list.issue(unverified).expect("an issue");
     assert!(!issue.contains("Expected") && !issue.contains("regression"), "{issue}");
 }
@@ -252,7 +253,7 @@ fn a_script_that_gives_up_hides_no_timeout_of_its_cause() {
     let better = |symptom| {
         let reported = Signature { symptom, ..signature(AT, strings_since("2")) };
         let mut store = of(&[]);
-        witness(&mut store, AT, |it| it.form.signature = Some(reported));
+        add_reduced_with(&mut store, AT, |it| it.form.signature = Some(reported));
         add_unreduced(&mut store, BOTH, strings_since("2"));
 
         let cause = store.causes().next().expect("a cause");
@@ -282,7 +283,7 @@ fn a_switch_to_another_procedure_joins_nothing() {
 }
 
 #[test]
-fn a_good_script_behind_a_lucky_witness_is_left_to_the_next_night() {
+fn a_good_script_behind_a_lucky_reduced_one_is_left_to_the_next_night() {
     let mut store = of(&[]);
     add_reduced(&mut store, AT, strings_since("2"));
     judge(&mut store, 0, "cvc5", 1);

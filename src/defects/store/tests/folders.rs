@@ -9,28 +9,28 @@ use crate::defects::growth::Growing;
 use crate::defects::reports::candidate::{DefectRecord, DefectState, SearchResult, SearchRun};
 use crate::defects::store::views::{RunFolders, Tally};
 use msf_smt::template::Template;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 
-fn candidate(store: &Store, individual: u32, atom: &str) -> Candidate {
+fn candidate(store: &Store, id: u32, atom: &str) -> Candidate {
     let [target, reference] = ["slow", "quick"].map(|name| SearchRun::of(name, &Timed::skipped()));
     let search =
         SearchResult { generation: 0, limit_seconds: 1.0, target, reference, imported: None };
     let text = store.setting().text(&script(atom));
     Candidate {
-        individual: (individual, String::new()),
+        bred_as: (id, String::new()),
         script: Stored(script(atom)),
         text,
         search,
         origin: Origin::Input,
-        place: None,
+        clues: None,
     }
 }
 
-/// A run whose evaluations of these individuals ended in this order.
+/// A run whose evaluations of these scripts ended in this order.
 fn run(root: &Path, found: &[(u32, &str)]) -> (Store, RunFolders) {
     let (mut store, mut folders) = (empty(root), RunFolders::new(root));
-    for &(individual, atom) in found {
-        let candidate = candidate(&store, individual, atom);
+    for &(id, atom) in found {
+        let candidate = candidate(&store, id, atom);
         folders.add(&mut store, candidate).expect("writable");
     }
     (store, folders)
@@ -76,7 +76,7 @@ fn numbered(root: &Path) -> impl Iterator<Item = PathBuf> {
     entries.map(|entry| entry.expect("an entry").path())
 }
 
-/// The number and individual of each folder, and whether it is a defect's.
+/// The number and the script's number of each folder, and whether it is a defect's.
 fn listed(root: &Path) -> Vec<(u32, u32, bool)> {
     let records = numbered(root)
         .filter_map(|it| read_json::<DefectRecord>(&it.join("defect.json")).expect("readable"));
@@ -130,7 +130,7 @@ fn the_entries_do_not_depend_on_the_order_in_which_evaluations_end() {
 }
 
 #[test]
-fn folders_move_with_their_scripts_when_a_better_witness_is_confirmed() {
+fn folders_move_with_their_scripts_when_a_better_one_is_confirmed() {
     let root = tempfile::tempdir().expect("a folder");
     let root = root.path();
     let (mut store, mut folders) = run(root, &[(1, BOTH), (2, AT)]);

@@ -77,7 +77,7 @@ fn each_operator_of_regular_expressions_has_its_own_rewrites_except_in_the_store
             ("(re.* re.all)", "re.*"),
             ("(re.diff re.all re.all)", "re.diff"),
         ] {
-            witness(&mut store, &format!("(str.in_re a {regex})"), |it| {
+            add_reduced_with(&mut store, &format!("(str.in_re a {regex})"), |it| {
                 let signature = it.form.signature.as_mut().expect("one");
                 signature.rewrites.operators = [rewrite.into()].into();
                 signature.rewrites.membership_only = membership_only;

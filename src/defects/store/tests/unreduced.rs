@@ -1,19 +1,19 @@
 //! Causes that wait for their first reduction: their order, their cost and their rows in the list.
 
-use super::super::reuse::Placed;
-use super::super::steps::{Doubt, Occasion};
+use super::super::reuse::ProbableMembers;
+use super::super::steps::{Occasion, Uncertainty};
 use super::diagnoses::{signature, strings_since};
 use super::examiner::out_of_time;
-use super::places::{PIVOT, SPLIT, add_change, find, next};
+use super::probable_causes::{PIVOT, SPLIT, add_change, find, next};
 use super::*;
 use crate::defects::reduce::property::Spent;
-use crate::defects::reports::Fold;
+use crate::defects::reports::Doubt;
 use crate::defects::reports::expenses::{Expense, Purpose};
 
 /// Adds a candidate that fails since this release.
-fn diagnose(store: &mut Store, atom: &str, release: &str, fold: Option<Fold>) -> usize {
+fn diagnose(store: &mut Store, atom: &str, release: &str, doubt: Option<Doubt>) -> usize {
     let id = find(store, atom, SPLIT);
-    let diagnosed = Signature { fold, ..signature(atom, strings_since(release)) };
+    let diagnosed = Signature { doubt, ..signature(atom, strings_since(release)) };
     store.note(id, Fact::Diagnosed(Box::new(diagnosed)));
     store.group();
     id
@@ -26,14 +26,14 @@ fn plan_search(store: &Store, seconds: f64) -> Plan {
 }
 
 fn next_reductions(store: &Store) -> [Option<usize>; 2] {
-    [Occasion::New, Occasion::Folded].map(|it| next(store, Step::Reduce(it)))
+    [Occasion::New, Occasion::RankedLast].map(|it| next(store, Step::Reduce(it)))
 }
 
 #[test]
-fn the_list_has_a_row_for_each_and_the_folded_ones_come_last() {
+fn the_list_has_a_row_for_each_and_those_with_a_doubt_come_last() {
     let mut store = of(&[]);
-    diagnose(&mut store, NUMBER, "3", Some(Fold::Unverified));
-    diagnose(&mut store, AT, "2", Some(Fold::Luck));
+    diagnose(&mut store, NUMBER, "3", Some(Doubt::Unverified));
+    diagnose(&mut store, AT, "2", Some(Doubt::Luck));
     diagnose(&mut store, BOTH, "2", None);
     find(&mut store, BOTH, SPLIT);
 
@@ -64,13 +64,13 @@ fn the_list_has_a_row_for_each_and_the_folded_ones_come_last() {
 }
 
 #[test]
-fn a_script_that_would_be_folded_takes_no_job_of_the_search() {
+fn a_script_that_would_be_ranked_last_takes_no_job_of_the_search() {
     let mut store = of(&[]);
     let is_urgent =
         |store: &Store| store.is_pending(&out_of_time(), &plan_search(store, 100.0).only_urgent());
 
-    let folded = diagnose(&mut store, AT, "2", Some(Fold::Unverified));
-    assert_eq!(next_reductions(&store), [None, Some(folded)]);
+    let ranked_last = diagnose(&mut store, AT, "2", Some(Doubt::Unverified));
+    assert_eq!(next_reductions(&store), [None, Some(ranked_last)]);
     assert!(!is_urgent(&store));
 
     diagnose(&mut store, NUMBER, "3", None);
@@ -89,15 +89,15 @@ fn a_probe_waits_only_when_another_defect_fails_the_night() {
 }
 
 #[test]
-fn beside_a_sure_defect_the_folded_ones_get_a_share_of_a_search_and_nothing_of_a_merge() {
+fn beside_a_sure_defect_those_ranked_last_get_a_share_of_a_search_and_nothing_of_a_merge() {
     let mut store = of(&[]);
     let spent = Spent { solver_seconds: 30.0, ..Spent::default() };
     store.append(Event::Spent(Expense { purpose: Purpose::Reductions, spent }));
     let allowed = |store: &Store| {
         let triage = Plan::of_triage(store, &out_of_time(), None, Goal::Reports);
-        let merge = triage.clone().for_inputs(Placed::Counted, store);
+        let merge = triage.clone().for_inputs(ProbableMembers::Counted, store);
         [plan_search(store, 190.0), plan_search(store, 210.0), merge, triage]
-            .map(|plan| plan.reduces_folded())
+            .map(|plan| plan.reduces_ranked_last())
     };
     assert_eq!(allowed(&store), [true; 4]);
 
@@ -113,22 +113,22 @@ fn beside_a_sure_defect_the_folded_ones_get_a_share_of_a_search_and_nothing_of_a
 fn a_frequent_one_is_avoided_and_its_members_are_checked_last() {
     let mut store = of(&[]);
     for _ in 0..8 {
-        diagnose(&mut store, AT, "2", Some(Fold::Experimental));
+        diagnose(&mut store, AT, "2", Some(Doubt::Experimental));
     }
     let probable = find(&mut store, AT, SPLIT);
 
-    let checked = [Doubt::High, Doubt::Low].map(|it| next(&store, Step::Check(it)));
+    let checked = [Uncertainty::High, Uncertainty::Low].map(|it| next(&store, Step::Check(it)));
     assert_eq!(checked, [None, Some(probable)]);
     assert!(Avoided::default().with_costly(&store, 100.0).covers(&script(AT)));
-    assert_eq!(store.first_individuals().count(), 0, "a folded cause earns its source no time");
+    assert_eq!(store.first_script_ids().count(), 0, "a folded cause earns its source no time");
 }
 
 #[test]
 fn a_merge_continues_the_paused_reduction_of_a_users_script_but_not_of_a_runs() {
     let mut store = of(&[]);
-    let continues = |store: &Store, placed| {
+    let continues = |store: &Store, treatment| {
         let plan = Plan::of_triage(store, &out_of_time(), None, Goal::Reports);
-        let mut plan = plan.for_inputs(placed, store);
+        let mut plan = plan.for_inputs(treatment, store);
         plan.steps.retain(|&it| it == Step::Reduce(Occasion::Unfinished));
         store.is_pending(&out_of_time(), &plan)
     };
@@ -137,16 +137,19 @@ fn a_merge_continues_the_paused_reduction_of_a_users_script_but_not_of_a_runs() 
     let paused = Reduced { unfinished: true, ..Reduced::imported(script(AT)) };
     store.note(id, Fact::Reduced(Box::new(paused)));
     store.group();
-    assert_eq!([Placed::Checked, Placed::Counted].map(|it| continues(&store, it)), [true, false]);
+    assert_eq!(
+        [ProbableMembers::Checked, ProbableMembers::Counted].map(|it| continues(&store, it)),
+        [true, false]
+    );
 
-    witness(&mut store, NUMBER, |it| it.unfinished = true);
-    assert!(continues(&store, Placed::Counted));
+    add_reduced_with(&mut store, NUMBER, |it| it.unfinished = true);
+    assert!(continues(&store, ProbableMembers::Counted));
 }
 
 #[test]
 fn a_second_merge_takes_over_what_a_run_has_reduced_since() {
     let mut run = of(&[]);
-    let id = diagnose(&mut run, AT, "2", Some(Fold::Unverified));
+    let id = diagnose(&mut run, AT, "2", Some(Doubt::Unverified));
     let mut merge = run.clone();
     run.note(id, Fact::Reduced(Box::new(Reduced::imported(script(AT)))));
     confirm(&mut run, id);

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use super::list::why_dropped;
-use super::{CONFIRMATION, CONFIRMED, INSTANCE, REPORT, RUNS};
+use super::{CONFIRMATION, CONFIRMED, REPORT, RUNS, SCRIPT};
 use crate::defects::oracle::performance::RunRow;
 use crate::defects::reports::Reason;
 use crate::defects::reports::candidate::{
     DefectRecord, DefectState, SearchResult, candidate_report, confirmation_lines, runs_table,
 };
 use crate::defects::reports::names::with_short_names;
-use crate::defects::store::{Dismissal, Entry, Folder, Place, Store};
+use crate::defects::store::{Clues, Dismissal, Entry, Folder, Store};
 
 /// A script of a run, as one of its folders shows it.
 pub(super) struct Shown<'a> {
@@ -28,10 +28,10 @@ impl<'a> Shown<'a> {
             Folder::Defect(_) => (DefectState::Confirmed, "confirmed".to_owned()),
             Folder::Candidate(_) => standing(store, id, search),
         };
-        let (individual, class) = entry.found.individual.clone()?;
+        let (script_id, class) = entry.found.bred_as.clone()?;
         let record = DefectRecord {
             number: folder.number(),
-            id: individual,
+            id: script_id,
             generation: search.generation,
             state,
             reason,
@@ -46,10 +46,10 @@ impl<'a> Shown<'a> {
 
     pub(super) fn candidate_files(&self) -> BTreeMap<String, String> {
         let text = &self.entry.found.text;
-        let place = self.entry.found.place.as_ref().and_then(Place::describe);
-        let report = candidate_report(&self.record, self.search, place.as_deref(), text);
+        let clues = self.entry.found.clues.as_ref().and_then(Clues::describe);
+        let report = candidate_report(&self.record, self.search, clues.as_deref(), text);
         let report = with_short_names(&report, &[&self.record.target, &self.record.reference]);
-        [(INSTANCE, text.clone()), (RUNS, self.table()), (REPORT, report)]
+        [(SCRIPT, text.clone()), (RUNS, self.table()), (REPORT, report)]
             .map(|(name, text)| (name.into(), text))
             .into()
     }
@@ -128,8 +128,8 @@ pub(crate) fn count_with_cause(store: &Store) -> usize {
     folders.filter(|&(folder, id)| matches!(folder, Folder::Candidate(_)) && has_cause(id)).count()
 }
 
-/// How many of a run's candidates are not examined, but have a provisional place.
-pub(crate) fn count_placed(store: &Store) -> usize {
+/// How many of a run's candidates are not examined, but have a probable cause.
+pub(crate) fn count_probable(store: &Store) -> usize {
     store.entries.iter().filter(|entry| entry.like().is_some()).count()
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::defects::explain::Location;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::caveats::Caveat;
-use crate::defects::oracle::evidence::Instance;
+use crate::defects::oracle::evidence::PrintedScript;
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::evidence::title;
@@ -31,11 +31,11 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
     let confirmed_by_run = judged.is_some_and(|judged| judged.verdict.is_none())
         || found.any(|it| it.confirmed_by_run && it.part_of.is_none());
 
-    let instance = setting.text(best.reported());
+    let script = setting.text(best.reported());
     let has_reference = setting.conditions.has_reference();
     let title = match confirmed {
         Some(confirmed) if let Some(growing) = best.growing() => growth::title(confirmed, growing),
-        Some(confirmed) => title(confirmed, &instance),
+        Some(confirmed) => title(confirmed, &script),
         None if !has_reference => {
             format!("{} {}", setting.conditions.target, best.symptom().describe())
         }
@@ -52,14 +52,14 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
         number: cause.number.unwrap_or(0) as usize,
         title,
         severity: Severity::of(confirmed, other_versions, complexity, ids.len()),
-        instance,
+        script,
         members: ids.iter().map(|&id| member(store, id)).collect(),
         examples: examples.into_iter().map(|id| example(store, &store.entries[id])).collect(),
         pattern: pattern_report(store, cause, &ids),
         cause: cause_report(store, cause, &links, &probable),
         confirmed: confirmed.cloned(),
         comparison: judged.and_then(|judged| judged.comparison.clone()).or(explained.comparison),
-        is_fuzzed: store.entries[store.whole(cause.best)].found.individual.is_some(),
+        is_fuzzed: store.entries[store.whole(cause.best)].found.bred_as.is_some(),
         has_reference,
         kind: confirmed.map(|it| best.growing().map_or(it.symptom(), |_| Symptom::Growth)),
         answer_verified: confirmed.map(|it| it.verification.is_verified()),
@@ -76,7 +76,7 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
         where_time_goes: explained.where_time_goes,
         growth: explained.growth,
         evidence: judged.filter(|it| it.refusal().is_none()).map(|it| it.report.clone()),
-        as_found: Instance {
+        as_found: PrintedScript {
             dialect: setting.dialect.name().to_owned(),
             text: best.found.text.clone(),
         },
@@ -92,7 +92,7 @@ pub(super) fn count_probable(store: &Store, cause: &Cause, probable: &[usize]) -
     probable.len() + ids.map(|id| store.entries[id].found.stands_for.len()).sum::<usize>()
 }
 
-/// The reported witness comes first. Two parts of one script count once.
+/// The reported script comes first. Two parts of one script count once.
 fn listed_members(store: &Store, cause: &Cause) -> Vec<(usize, Link)> {
     let mut links: Vec<_> = cause.members().collect();
     links.sort_by_key(|&(id, _)| id != cause.best);
@@ -102,7 +102,7 @@ fn listed_members(store: &Store, cause: &Cause) -> Vec<(usize, Link)> {
     links
 }
 
-/// Its claims are about the best witness, which need not be the one that began the cause.
+/// Its claims are about the best script, which need not be the one that began the cause.
 fn cause_report(
     store: &Store,
     cause: &Cause,
@@ -137,7 +137,7 @@ fn cause_report(
         theory: key.theory,
         support: best.support(),
         rank: 0,
-        folded: store.fold_of(cause),
+        doubt: store.doubt_of(cause),
         related: None,
         novelty: Novelty::New,
         diagnosis: diagnosis.or_else(|| explained?.diagnosis.clone()),
@@ -162,11 +162,11 @@ fn cause_report(
     }
 }
 
-/// The learned pattern that the cause's best witness has, and how many of these members have it.
+/// The learned pattern that the cause's best script has, and how many of these members have it.
 fn pattern_report(store: &Store, cause: &Cause, members: &[usize]) -> Option<PatternReport> {
     let best = &store.entries[cause.best];
     let (learned, pattern) = cause
-        .witnesses
+        .reduced
         .iter()
         .filter_map(|&(id, _)| store.entries[id].pattern.as_ref())
         .find(|(_, pattern)| pattern.occurs(best.script()))?;

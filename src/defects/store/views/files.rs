@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::{
-    CLUSTERS, COMMENTS, INSTANCE, ISSUE, JSON, LIST, List, PROBABLE, REPORT, REPORT_JSON, WITNESSES,
+    CLUSTERS, COMMENTS, EXAMPLES, ISSUE, JSON, LIST, List, PROBABLE, REPORT, REPORT_JSON, SCRIPT,
 };
 use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::reports::CauseReport;
@@ -14,7 +14,7 @@ use crate::defects::reports::benchexec;
 use crate::defects::reports::growth::PROGRAM;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::event::Dismissal;
-use crate::defects::store::placing::{MOST_PROBABLE, choose_varied};
+use crate::defects::store::probable_causes::{MOST_PROBABLE, choose_varied};
 use crate::defects::store::state::Store;
 use msf_solvers::solver::process::Limits;
 use msf_support::storage::names::{INTERNAL_ERRORS, PATTERN, REDUCED};
@@ -27,7 +27,7 @@ const MOST_UNREDUCED: usize = 200;
 pub(crate) const OF_ALL_DEFECTS: [&str; 4] =
     [ISSUE, COMMENTS, benchexec::BENCHMARK, benchexec::PROPERTY];
 const OPTIONAL: [&str; 8] =
-    [PATTERN, PROGRAM, ISSUE, benchexec::TASK, FLAME_GRAPH, WITNESSES, PROBABLE, REPORT_JSON];
+    [PATTERN, PROGRAM, ISSUE, benchexec::TASK, FLAME_GRAPH, EXAMPLES, PROBABLE, REPORT_JSON];
 /// A triage adds these to a folder.
 const PLOT: [&str; 2] = ["growth.svg", "growth.csv"];
 
@@ -45,7 +45,7 @@ pub(super) fn of_defect(
     defect: &DefectReport,
 ) -> BTreeMap<String, String> {
     let mut files = vec![
-        (INSTANCE, defect.as_found.text.clone()),
+        (SCRIPT, defect.as_found.text.clone()),
         (REDUCED, reduced_text(store, defect)),
         (REPORT, short(store, &defect.markdown())),
         (REPORT_JSON, serde_json::to_string_pretty(defect).unwrap_or_default()),
@@ -70,7 +70,7 @@ pub(super) fn of_defect(
         files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect();
 
     let probable = choose_varied(&defect.probable_ids, MOST_PROBABLE, &store.entries);
-    add_scripts(&mut files, WITNESSES, &choose_witnesses(store, &defect.ids), store);
+    add_scripts(&mut files, EXAMPLES, &choose_examples(store, &defect.ids), store);
     add_scripts(&mut files, PROBABLE, &probable, store);
     files
 }
@@ -79,18 +79,18 @@ pub(super) fn of_defect(
 /// small example.
 pub(super) fn reduced_text(store: &Store, defect: &DefectReport) -> String {
     let growing = store.entries[defect.ids[0]].growing();
-    growing.map_or_else(|| defect.instance.clone(), |it| it.text(store.setting().dialect))
+    growing.map_or_else(|| defect.script.clone(), |it| it.text(store.setting().dialect))
 }
 
 /// The members after the reported one that get a file: all reduced ones, and a varied sample of
 /// the others.
-fn choose_witnesses(store: &Store, members: &[usize]) -> Vec<usize> {
+fn choose_examples(store: &Store, members: &[usize]) -> Vec<usize> {
     let (mut chosen, mut unreduced): (Vec<usize>, Vec<usize>) =
         members[1..].iter().partition(|&&id| store.entries[id].reduced.is_some());
 
-    // The list counts a script once, but each of its parts may have a witness.
-    let witnesses = store.grouping.cause_of(members[0]).into_iter().flat_map(|it| &it.witnesses);
-    chosen.extend(witnesses.map(|&(id, _)| id).filter(|id| !members.contains(id)));
+    // The list counts a script once, but each of its parts may have been reduced.
+    let reduced = store.grouping.cause_of(members[0]).into_iter().flat_map(|it| &it.reduced);
+    chosen.extend(reduced.map(|&(id, _)| id).filter(|id| !members.contains(id)));
 
     if unreduced.len() > MOST_UNREDUCED {
         unreduced = choose_varied(&unreduced, MOST_UNREDUCED, &store.entries);
@@ -105,7 +105,7 @@ fn add_scripts(files: &mut BTreeMap<String, String>, folder: &str, ids: &[usize]
         let name = Some(format!("{stem}.smt2")).filter(|name| !files.contains_key(name));
 
         let name = name.unwrap_or_else(|| format!("{stem}-{number}.smt2"));
-        files.insert(name, entry.witness_text(store.setting()));
+        files.insert(name, entry.example_text(store.setting()));
     }
 }
 

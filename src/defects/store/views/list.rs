@@ -27,11 +27,11 @@ impl List {
         }
         tell_apart(&mut defects);
 
-        let wholes = store.entries.iter().filter(|it| it.found.is_instance());
+        let wholes = store.entries.iter().filter(|it| it.found.is_counted());
         let setting = store.setting();
         List {
             program: env!("CARGO_PKG_VERSION"),
-            instances: wholes.map(|it| 1 + it.found.stands_for.len()).sum(),
+            scripts: wholes.map(|it| 1 + it.found.stands_for.len()).sum(),
             withdrawn: withdrawn(store, &defects),
             dropped: list_dropped(store, &defects, stopped.unwrap_or(Stopped::Budget)),
             defects,
@@ -54,14 +54,14 @@ impl List {
 
 fn list_unreduced(store: &Store) -> Vec<UnreducedCause> {
     let describe = |(cause, probable): (&Cause, Vec<usize>)| {
-        // One script that would not be folded is enough for the defect.
+        // One script that would not be ranked last is enough for the defect.
         let best =
-            cause.witness_ids().min_by_key(|&id| (store.expected_fold(id), id != cause.best))?;
-        let wholes: BTreeSet<usize> = cause.witness_ids().map(|id| store.whole(id)).collect();
+            cause.reduced_ids().min_by_key(|&id| (store.expected_doubt(id), id != cause.best))?;
+        let wholes: BTreeSet<usize> = cause.reduced_ids().map(|id| store.whole(id)).collect();
 
         Some(UnreducedCause {
             summary: store.entries[best].signature()?.headline(),
-            folded: store.expected_fold(best),
+            doubt: store.expected_doubt(best),
             members: wholes.iter().map(|&id| store.entries[id].found.name.clone()).collect(),
             probable: count_probable(store, cause, &probable),
             example: store.entries[best].found.path.clone(),
@@ -70,7 +70,7 @@ fn list_unreduced(store: &Store) -> Vec<UnreducedCause> {
 
     let causes = store.unreduced().with_probable(&store.entries);
     let mut listed: Vec<UnreducedCause> = causes.into_iter().filter_map(describe).collect();
-    listed.sort_by_key(|it| (it.folded, Reverse(it.members.len() + it.probable)));
+    listed.sort_by_key(|it| (it.doubt, Reverse(it.members.len() + it.probable)));
     listed
 }
 
@@ -91,7 +91,7 @@ fn list_dropped(store: &Store, defects: &[DefectReport], stopped: Stopped) -> Ve
     };
 
     let mut dropped = Vec::new();
-    for (id, entry) in store.entries.iter().enumerate().filter(|(_, it)| it.found.is_instance()) {
+    for (id, entry) in store.entries.iter().enumerate().filter(|(_, it)| it.found.is_counted()) {
         let Found { name, confirmed_by_run, stands_for, .. } = &entry.found;
         if !listed.contains(&id) {
             let reason = match why_dropped(store, id) {
@@ -101,14 +101,14 @@ fn list_dropped(store: &Store, defects: &[DefectReport], stopped: Stopped) -> Ve
                 None => Reason::NotTried(stopped),
             };
             dropped.push(Dropped {
-                instance: name.clone(),
+                name: name.clone(),
                 reason,
                 confirmed_by_run: *confirmed_by_run,
             });
         }
 
         dropped.extend(stands_for.iter().map(|name| Dropped {
-            instance: name.clone(),
+            name: name.clone(),
             reason: reason_of_one_like(id),
             confirmed_by_run: false,
         }));
@@ -152,8 +152,8 @@ fn withdrawn(store: &Store, defects: &[DefectReport]) -> BTreeMap<u32, String> {
     gone.map(|(number, id)| (number, why(id))).collect()
 }
 
-/// A cause whose witnesses are all refuted is not listed, unless solvers contradict each other on
-/// it.
+/// A cause whose reduced scripts are all refuted is not listed, unless solvers contradict each
+/// other on it.
 fn is_listed(store: &Store, cause: &Cause) -> bool {
     let judged = store.entries[cause.best].judged.as_ref();
     judged.is_none_or(|it| {
@@ -183,5 +183,5 @@ pub(super) fn why_dropped(store: &Store, id: usize) -> Option<Reason> {
     let refusal = |id: usize| Some(store.entries[id].judged.as_ref()?.refusal()?.reason.clone());
     refusal(id)
         .map(Reason::NotConfirmed)
-        .or_else(|| refusal(cause?.best).map(Reason::WitnessNotConfirmed))
+        .or_else(|| refusal(cause?.best).map(Reason::OtherNotConfirmed))
 }

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use super::candidate::Shown;
 use super::files::{list_optional, of_defect, reduced_text};
 use super::{
-    CONFIRMATION, CONFIRMED, INSTANCE, ISSUE, List, PROBABLE, RECORD, REPORT_JSON, WITNESSES,
+    CONFIRMATION, CONFIRMED, EXAMPLES, ISSUE, List, PROBABLE, RECORD, REPORT_JSON, SCRIPT,
 };
 use crate::defects::reports::candidate::{DefectRecord, DefectState};
 use crate::defects::store::{Candidate, Fact, Folder, Form, Store};
@@ -122,7 +122,7 @@ impl RunFolders {
         let folders = store.folders();
         let has_changed = !self.written.keys().eq(folders.keys());
         let list = (extent == Extent::All).then(|| List::of(store, None));
-        // Candidates come first, so a replaced witness has left the folder of its defect before the
+        // Candidates come first, so a replaced script has left the folder of its defect before the
         // next one moves in.
         for (&folder, &id) in &folders {
             match folder {
@@ -166,7 +166,7 @@ impl RunFolders {
         let listed =
             list.and_then(|list| Some((list, list.defects.iter().find(|it| it.ids[0] == id)?)));
         if let Some((list, defect)) = listed
-            && !(is_imported && self.has_file(folder, INSTANCE, &entry.found.text))
+            && !(is_imported && self.has_file(folder, SCRIPT, &entry.found.text))
         {
             let mut files = of_defect(store, list, defect);
             files.extend(shown.defect_files(reduced_text(store, defect)));
@@ -189,7 +189,7 @@ impl RunFolders {
             store.folders().get(&folder).is_some_and(|&other| store.whole(other) == whole)
         };
         let mut former = store.entries[whole].former_folders.iter().rev().copied();
-        former.find(|&folder| self.has_file(folder, INSTANCE, text) && !is_kept(folder))
+        former.find(|&folder| self.has_file(folder, SCRIPT, text) && !is_kept(folder))
     }
 
     fn write_folder(
@@ -205,7 +205,7 @@ impl RunFolders {
                 [&list_optional(files)[..], &[names::REDUCED, CONFIRMATION, CONFIRMED]].concat()
             }
             // A former defect keeps its evidence, which the store lacks if it was imported.
-            Folder::Candidate(_) => vec![WITNESSES, PROBABLE, REPORT_JSON, ISSUE],
+            Folder::Candidate(_) => vec![EXAMPLES, PROBABLE, REPORT_JSON, ISSUE],
         };
         let fill = |path: &Path| {
             rendered::write(path, files, &optional)?;

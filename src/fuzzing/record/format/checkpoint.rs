@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::{Individual, IndividualId, Origin};
+use msf_solvers::evaluate::evaluation::{BredScript, Origin, ScriptId};
 
 /// One member of the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -44,16 +44,16 @@ fn is_true(flag: &bool) -> bool {
 }
 
 impl MemberRecord {
-    /// The individual that was recorded; `script` is its text, read.
-    pub fn individual(&self, script: Script) -> Option<Individual> {
-        Some(Individual {
-            id: IndividualId(self.id),
+    /// The bred script that was recorded; `script` is its text, read.
+    pub fn bred_script(&self, script: Script) -> Option<BredScript> {
+        Some(BredScript {
+            id: ScriptId(self.id),
             generation: self.generation,
             slot: self.slot,
             script,
             origin: self.origin.clone(),
             operator: self.operator.clone(),
-            parents: self.parents.iter().copied().map(IndividualId).collect(),
+            parents: self.parents.iter().copied().map(ScriptId).collect(),
             fingerprint: u128::from_str_radix(&self.fingerprint, 16).ok()?,
         })
     }
@@ -64,7 +64,7 @@ impl MemberRecord {
 pub struct CheckpointRecord {
     /// The generation that is over.
     pub generation: u32,
-    /// The number of the next individual.
+    /// The number of the next script.
     pub next_id: u32,
     /// The population, in slot order.
     pub population: Vec<MemberRecord>,

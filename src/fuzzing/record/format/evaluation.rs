@@ -2,15 +2,15 @@
 
 use serde::{Deserialize, Serialize};
 
-use msf_solvers::evaluate::individual::Evaluated;
+use msf_solvers::evaluate::evaluation::Evaluated;
 use msf_support::storage::Row;
 
-/// Where the search placed an individual when it first saw it.
+/// How the search ranked a script when it first saw it.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Place {
+pub struct FirstRanking {
     /// Coverage score (Algorithm 2) in the generation of birth; none until it is known.
     pub coverage_score: Option<f64>,
-    /// The front, 0 the best; none for an invalid individual, and until the generation is over.
+    /// The front, 0 the best; none for an invalid script, and until the generation is over.
     pub rank: Option<usize>,
     /// Crowding in the front; none where nobody needed it.
     pub crowding: Option<f64>,
@@ -81,37 +81,42 @@ impl Row for EvaluationRow {
 impl EvaluationRow {
     /// The row of an evaluation. `bytes` is the length of the script as the target reads it;
     /// `trace_lines` the length of its trace.
-    pub fn new(evaluated: &Evaluated, bytes: u64, trace_lines: Option<u64>, place: Place) -> Self {
-        let Evaluated { individual, observation, t_score, complexity, valid } = evaluated;
-        let parents: Vec<String> = individual.parents.iter().map(ToString::to_string).collect();
+    pub fn new(
+        evaluated: &Evaluated,
+        bytes: u64,
+        trace_lines: Option<u64>,
+        ranking: FirstRanking,
+    ) -> Self {
+        let Evaluated { bred, observation, t_score, complexity, valid } = evaluated;
+        let parents: Vec<String> = bred.parents.iter().map(ToString::to_string).collect();
         EvaluationRow {
-            id: individual.id.0,
-            generation: individual.generation,
-            slot: individual.slot,
-            origin: individual.origin.label().to_owned(),
-            operator: individual.operator.clone(),
+            id: bred.id.0,
+            generation: bred.generation,
+            slot: bred.slot,
+            origin: bred.origin.label().to_owned(),
+            operator: bred.operator.clone(),
             parents: parents.join(" "),
             target_result: observation.target.answer.name().to_owned(),
             target_seconds: observation.target.cpu_seconds,
             reference_result: observation.reference.result().to_owned(),
             reference_seconds: observation.reference.cpu_seconds,
             t_score: *t_score,
-            coverage_score: place.coverage_score,
+            coverage_score: ranking.coverage_score,
             lines_covered: observation.coverage.as_ref().map(|counts| counts.len() as u64),
             complexity: *complexity,
             bytes,
             trace_lines,
-            rank: place.rank,
-            crowding: place.crowding,
+            rank: ranking.rank,
+            crowding: ranking.crowding,
             valid: *valid,
-            survives: place.survives,
+            survives: ranking.survives,
             solver_seconds: observation.solver_seconds,
-            fingerprint: format!("{:032x}", individual.fingerprint),
-            seed_file: match &individual.origin {
-                msf_solvers::evaluate::individual::Origin::Seed(file) => file.clone(),
+            fingerprint: format!("{:032x}", bred.fingerprint),
+            seed_file: match &bred.origin {
+                msf_solvers::evaluate::evaluation::Origin::Seed(file) => file.clone(),
                 _ => String::new(),
             },
-            charged_seconds: place.charged_seconds,
+            charged_seconds: ranking.charged_seconds,
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use msf_solvers::evaluate::individual::{Evaluated, Timed};
+use msf_solvers::evaluate::evaluation::{Evaluated, Timed};
 use msf_solvers::solver::answer::Answer;
 
 /// What a run has used when a frame is written, over all its processes.
@@ -68,9 +68,9 @@ impl ObservationHead {
     pub fn new(evaluated: &Evaluated, trace_lines: Option<u64>) -> Self {
         let observation = &evaluated.observation;
         ObservationHead {
-            id: evaluated.individual.id.0,
-            generation: evaluated.individual.generation,
-            fingerprint: format!("{:032x}", evaluated.individual.fingerprint),
+            id: evaluated.bred.id.0,
+            generation: evaluated.bred.generation,
+            fingerprint: format!("{:032x}", evaluated.bred.fingerprint),
             target: TimedRecord::from(&observation.target),
             reference: TimedRecord::from(&observation.reference),
             solver_seconds: observation.solver_seconds,
@@ -89,10 +89,10 @@ pub(in crate::fuzzing::record) enum FrameHead {
     /// A generation is over; the body holds the similarities that it computed.
     Generation { spent: Spent, generation: u32, offspring: u32 },
     /// From here on the run bred others than before, because an evaluation that was lost was made
-    /// again and showed something else: what was recorded by the numbers of individuals from
+    /// again and showed something else: what was recorded by the numbers of scripts from
     /// `first_id` on is of others.
     Rebred { spent: Spent, generation: u32, first_id: u32 },
-    /// The run stopped within a generation, of which these individuals were evaluated; the body
+    /// The run stopped within a generation, of which these scripts were evaluated; the body
     /// holds similarities.
     Stopped { spent: Spent, generation: u32, evaluated: Vec<u32> },
 }

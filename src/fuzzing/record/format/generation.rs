@@ -9,7 +9,7 @@ use msf_support::storage::Row;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct GenerationRow {
     pub generation: u32,
-    /// Individuals bred and evaluated in this generation.
+    /// Scripts bred and evaluated in this generation.
     pub evaluations: u64,
     /// Of these, how many the target rejected.
     pub invalid: u64,
@@ -27,7 +27,7 @@ pub struct GenerationRow {
     pub mean_complexity: f64,
     pub min_complexity: u64,
     pub mean_lines: f64,
-    /// Lines that any individual of the run ever ran.
+    /// Lines that any script of the run ever ran.
     pub total_lines: u64,
     /// Mean crowding, of those whose crowding is finite and was needed.
     pub mean_crowding: Option<f64>,

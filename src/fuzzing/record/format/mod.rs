@@ -20,7 +20,7 @@ pub(crate) use blocks::{BlocksRow, ChangedRow};
 pub use checkpoint::{CheckpointRecord, MemberRecord};
 pub use coverage::{CoverageRow, LineTable};
 pub use environment::{Environment, SolverRecord};
-pub use evaluation::{EvaluationRow, Place};
+pub use evaluation::{EvaluationRow, FirstRanking};
 pub(super) use frame::FrameHead;
 pub use frame::{ObservationHead, Spent, TimedRecord};
 pub use front::FrontRow;

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_support::storage::Row;
 
 /// Both solvers on one member of the result set. Times are CPU seconds.
@@ -32,7 +32,7 @@ impl Row for ResultRow {
 }
 
 impl ResultRow {
-    /// The row of individual `id`.
+    /// The row of script `id`.
     pub fn new(id: u32, limit_seconds: f64, target: &Timed, reference: &Timed) -> Self {
         ResultRow {
             id,

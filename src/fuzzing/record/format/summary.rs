@@ -31,7 +31,7 @@ pub struct Summary {
     pub stop_reason: String,
     pub population: u64,
     pub front_size: u64,
-    /// Lines that any individual ever ran; none if nothing counted lines.
+    /// Lines that any script ever ran; none if nothing counted lines.
     pub total_lines: Option<u64>,
     /// None if nothing counted lines.
     pub mean_lines: Option<f64>,
@@ -43,7 +43,7 @@ pub struct Summary {
     pub candidates: u64,
     pub refuted: u64,
     pub mean_complexity: f64,
-    /// See `campaign::statistics` for the axes and the reference point; none if nothing counted
+    /// See `run::statistics` for the axes and the reference point; none if nothing counted
     /// lines, which are one of the axes.
     pub hypervolume: Option<f64>,
     pub invalid: u64,

@@ -1,19 +1,19 @@
-//! The binary head of an evaluation by the ladder. A night has millions of them, and JSON takes six
+//! The binary head of an evaluation by screening. A night has millions of them, and JSON takes six
 //! times the bytes.
 
 use serde::{Deserialize, Serialize};
 
 use crate::fuzzing::record::format::{FrameHead, ObservationHead, Spent};
 use msf_solvers::evaluate::behaviour::Behaviour;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 
 /// The first byte of such a head. A JSON head begins with a brace.
 const MARK: u8 = 1;
 
-/// What the ladder adds to an observation.
+/// What screening adds to an observation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Climbed {
+pub(crate) struct ScreeningDetails {
     /// The target's count of work.
     pub(crate) work: Option<u64>,
     /// Which reference the observation is of.
@@ -36,7 +36,7 @@ struct Head {
     solver_microseconds: u64,
     has_coverage: bool,
     trace_lines: Option<u64>,
-    climbed: Climbed,
+    details: ScreeningDetails,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -92,11 +92,11 @@ fn microseconds(seconds: f64) -> u64 {
     (seconds * 1e6).round() as u64
 }
 
-/// The head of the individual with this fingerprint.
+/// The head of the script with this fingerprint.
 pub(super) fn encode(
     observation: ObservationHead,
     fingerprint: u128,
-    climbed: Climbed,
+    details: ScreeningDetails,
     spent: Spent,
 ) -> postcard::Result<Vec<u8>> {
     let Spent { wall_seconds, core_seconds, solver_seconds, confirm_seconds } = spent;
@@ -111,9 +111,9 @@ pub(super) fn encode(
         solver_microseconds: microseconds(observation.solver_seconds),
         has_coverage: observation.has_coverage,
         trace_lines: observation.trace_lines,
-        climbed,
+        details,
     };
-    let (bytes, behaviour) = (postcard::to_extend(&head, vec![MARK])?, &head.climbed.behaviour);
+    let (bytes, behaviour) = (postcard::to_extend(&head, vec![MARK])?, &head.details.behaviour);
     let bytes = if *behaviour == Behaviour::default() {
         bytes
     } else {
@@ -140,16 +140,16 @@ fn behaviour_in(bytes: &[u8]) -> postcard::Result<Behaviour> {
 }
 
 /// Reads a head of either kind.
-pub(super) fn decode(bytes: &[u8]) -> Result<(FrameHead, Climbed), String> {
+pub(super) fn decode(bytes: &[u8]) -> Result<(FrameHead, ScreeningDetails), String> {
     let [MARK, bytes @ ..] = bytes else {
         return serde_json::from_slice(bytes)
-            .map(|head| (head, Climbed::default()))
+            .map(|head| (head, ScreeningDetails::default()))
             .map_err(|error| error.to_string());
     };
     let (mut head, rest) =
         postcard::take_from_bytes::<Head>(bytes).map_err(|error| error.to_string())?;
     if !rest.is_empty() {
-        head.climbed.behaviour = behaviour_in(rest).map_err(|error| error.to_string())?;
+        head.details.behaviour = behaviour_in(rest).map_err(|error| error.to_string())?;
     }
     let [wall_seconds, core_seconds, solver_seconds, confirm_seconds] =
         head.spent.map(|it| it as f64 / 1e3);
@@ -164,7 +164,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<(FrameHead, Climbed), String> {
         trace_lines: head.trace_lines,
     });
     let spent = Spent { wall_seconds, core_seconds, solver_seconds, confirm_seconds };
-    Ok((FrameHead::Observation { spent, observation }, head.climbed))
+    Ok((FrameHead::Observation { spent, observation }, head.details))
 }
 
 #[cfg(test)]
@@ -207,15 +207,15 @@ mod tests {
                 blocks: [7, 9, 1 << 30][..time as usize % 4].to_vec(),
                 ..behaviour.unwrap_or_default()
             };
-            let (climbed, spent) = (
-                Climbed { work, reference: 2, behaviour },
+            let (details, spent) = (
+                ScreeningDetails { work, reference: 2, behaviour },
                 Spent { core_seconds: 1.5, ..Spent::default() },
             );
             let bytes =
-                encode(observation.clone(), fingerprint, climbed.clone(), spent).expect("a head");
+                encode(observation.clone(), fingerprint, details.clone(), spent).expect("a head");
             prop_assert_eq!(
                 decode(&bytes),
-                Ok((FrameHead::Observation { spent, observation: Box::new(observation) }, climbed))
+                Ok((FrameHead::Observation { spent, observation: Box::new(observation) }, details))
             );
         }
 

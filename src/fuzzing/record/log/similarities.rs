@@ -6,7 +6,7 @@ use std::io::Read;
 const COMPRESSION_LEVEL: i32 = 3;
 
 /// How large similarities may become when they are unpacked: those of all pairs of 4,000
-/// individuals. A few bytes may claim to be terabytes.
+/// scripts. A few bytes may claim to be terabytes.
 const LARGEST: u64 = 1 << 27;
 
 /// Two numbers and the bits of the similarity, each little-endian, compressed.

@@ -104,7 +104,7 @@ fn what_was_recorded_by_numbers_is_forgotten_where_the_run_becomes_another() {
     let path = folder.path().join("log");
     written(&path);
     let mut log = ObservationLog::open(&path).unwrap();
-    log.evaluations.insert(7, (3, Place { offset: 0, length: 0 }));
+    log.evaluations.insert(7, (3, FrameSpan { offset: 0, length: 0 }));
     log.highest = Some(3);
     assert!(log.has_from(3) && !log.has_from(4));
     log.append_rebred(2, 2, Spent::default()).unwrap();

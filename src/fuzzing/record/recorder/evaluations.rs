@@ -1,9 +1,9 @@
 //! What is recorded of each evaluation: a frame of the log, and a row of `evaluations.csv`.
 
 use super::Recorder;
-use crate::fuzzing::record::Climbed;
+use crate::fuzzing::record::ScreeningDetails;
 use crate::fuzzing::record::format::{EvaluationRow, Spent};
-use msf_solvers::evaluate::individual::Evaluated;
+use msf_solvers::evaluate::evaluation::Evaluated;
 use msf_support::storage::{RecordError, each_row, names};
 
 impl Recorder {
@@ -18,22 +18,22 @@ impl Recorder {
     pub(crate) fn evaluation(
         &mut self,
         evaluated: &Evaluated,
-        climbed: Climbed,
+        details: ScreeningDetails,
         row: &EvaluationRow,
         spent: Spent,
     ) -> Result<(), RecordError> {
-        let individual = &evaluated.individual;
+        let bred = &evaluated.bred;
         if let (Some(trace), false) =
-            (&evaluated.observation.trace, self.log.contains(individual.fingerprint))
+            (&evaluated.observation.trace, self.log.contains(bred.fingerprint))
         {
             // Before the log knows of the evaluation: what the log knows must have its trace.
-            self.traces.save(individual.id.0, trace)?;
+            self.traces.save(bred.id.0, trace)?;
         }
-        self.work.insert(row.id, climbed.clone());
+        self.work.insert(row.id, details.clone());
         self.log.append_evaluation(
             evaluated,
             row.trace_lines,
-            self.has_ladder.then_some(climbed),
+            self.screens.then_some(details),
             spent,
         )?;
         self.write_rows(self.evaluations.position(), std::slice::from_ref(row))
@@ -45,17 +45,17 @@ impl Recorder {
         position: u64,
         rows: &[EvaluationRow],
     ) -> Result<(), RecordError> {
-        if !self.has_ladder {
+        if !self.screens {
             return self.evaluations.replace_from(position, rows);
         }
-        let none = Climbed::default();
+        let none = ScreeningDetails::default();
         let rows = rows.iter().map(|row| (row, self.work.get(&row.id).unwrap_or(&none)));
         if !self.has_columns_of_work {
             return self
                 .evaluations
                 .replace_from(position, &rows.map(|(row, it)| (row, it.work)).collect::<Vec<_>>());
         }
-        let rows = rows.map(|(row, Climbed { work, behaviour, .. })| {
+        let rows = rows.map(|(row, ScreeningDetails { work, behaviour, .. })| {
             (
                 row,
                 work,
@@ -66,7 +66,7 @@ impl Recorder {
         self.evaluations.replace_from(position, &rows.collect::<Vec<_>>())
     }
 
-    /// The fingerprints of all individuals with numbers below `id`, in no particular order: those
+    /// The fingerprints of all scripts with numbers below `id`, in no particular order: those
     /// whose evaluations the log has lost are in `evaluations.csv`.
     ///
     /// # Errors
@@ -94,7 +94,7 @@ impl Recorder {
     ) -> Result<Option<u64>, RecordError> {
         let lines = evaluated.observation.trace.as_ref().map(|trace| trace.len());
         if let Some(trace) = &evaluated.observation.trace {
-            self.traces.save(evaluated.individual.id.0, trace)?;
+            self.traces.save(evaluated.bred.id.0, trace)?;
         }
         self.log.append_evaluation(evaluated, lines, None, spent)?;
         Ok(lines)

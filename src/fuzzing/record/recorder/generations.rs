@@ -9,10 +9,10 @@ use crate::fuzzing::record::format::{
     CheckpointRecord, EvaluationRow, GenerationRow, PopulationRow, Spent,
 };
 use crate::fuzzing::record::{Checkpoint, ScriptLog, Similarities, StoppedWithin};
-use msf_solvers::evaluate::individual::Individual;
+use msf_solvers::evaluate::evaluation::BredScript;
 use msf_support::storage::RecordError;
 
-/// A run with a ladder ends many generations a second, and writes a checkpoint only so often. A
+/// A run with screening ends many generations a second, and writes a checkpoint only so often. A
 /// kill loses nothing in between: a resumed run goes through the log from the last checkpoint.
 const CHECKPOINT_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -26,17 +26,16 @@ impl Recorder {
     pub(crate) fn bred(
         &mut self,
         generation: u32,
-        individuals: &[Arc<Individual>],
+        scripts: &[Arc<BredScript>],
     ) -> Result<(), RecordError> {
-        self.scripts.append(generation, individuals)?;
-        // With a ladder, the next checkpoint waits for the disk.
-        if self.has_ladder { Ok(()) } else { self.scripts.sync() }
+        self.scripts.append(generation, scripts)?;
+        // With screening, the next checkpoint waits for the disk.
+        if self.screens { Ok(()) } else { self.scripts.sync() }
     }
 
     /// Whether a generation that ends now is to be followed by a checkpoint.
     pub(crate) fn is_checkpoint_due(&self) -> bool {
-        !self.has_ladder
-            || self.checkpointed.is_none_or(|last| last.elapsed() >= CHECKPOINT_INTERVAL)
+        !self.screens || self.checkpointed.is_none_or(|last| last.elapsed() >= CHECKPOINT_INTERVAL)
     }
 
     /// Records the end of a generation: its rows once more, in slot order and with ranks, and its
@@ -114,7 +113,7 @@ impl Recorder {
         self.checkpointed = Some(Instant::now());
         let CheckpointRecord { population, next_id, .. } = &checkpoint.record;
         let alive: BTreeSet<u32> = population.iter().map(|member| member.id).collect();
-        // A run that goes through its log again knows of individuals that are still to be bred.
+        // A run that goes through its log again knows of scripts that are still to be bred.
         let is_needed = |id: u32| id >= *next_id || alive.contains(&id);
         self.log.forget_similarities(is_needed);
         self.traces.keep_only(is_needed)

@@ -2,9 +2,9 @@
 
 use crate::fuzzing::search::Objectives;
 
-/// Tells how similar two individuals are (Eq. 3): from 0, nothing in common, to 1, the same.
+/// Tells how similar two scripts are (Eq. 3): from 0, nothing in common, to 1, the same.
 pub trait Similarity {
-    /// The similarity of the individuals at two positions. Symmetric.
+    /// The similarity of the scripts at two positions. Symmetric.
     fn similarity(&self, one: usize, other: usize) -> f64;
 }
 

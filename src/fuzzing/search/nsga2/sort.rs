@@ -3,11 +3,11 @@
 use crate::fuzzing::search::Objectives;
 use crate::fuzzing::search::objectives::dominates;
 
-/// Sorts individuals into fronts, the best first: front 0 holds those whom nobody dominates, front
+/// Sorts scripts into fronts, the best first: front 0 holds those whom nobody dominates, front
 /// *k* those whom only members of fronts before *k* dominate. Every position occurs exactly once;
 /// each front is in ascending order.
 ///
-/// Quadratic in the number of individuals: 3,160 comparisons at 80.
+/// Quadratic in the number of scripts: 3,160 comparisons at 80.
 pub fn fast_non_dominated_sort(objectives: &[Objectives]) -> Vec<Vec<usize>> {
     fronts(objectives)
 }

@@ -3,7 +3,7 @@
 use super::sort::fronts;
 use crate::fuzzing::search::Objectives;
 
-/// What the sort found out about one individual.
+/// What the sort found out about one script.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Ranked {
     /// Position in the slice that was sorted.
@@ -13,11 +13,11 @@ pub struct Ranked {
     /// Crowding within the front, the larger the lonelier; none if no member of the front survives,
     /// because then nobody needs to know.
     pub crowding: Option<f64>,
-    /// Whether the individual is in the next population.
+    /// Whether the script is in the next population.
     pub survives: bool,
 }
 
-/// NSGA-II survival (Algorithm 1, lines 13 to 17): of all individuals, the `size` best by front,
+/// NSGA-II survival (Algorithm 1, lines 13 to 17): of all scripts, the `size` best by front,
 /// and within the front that does not fit whole, by crowding; a tie goes to the lower position.
 ///
 /// `crowding` gets one front (positions, ascending) and gives its members' crowding in that order.

@@ -8,7 +8,7 @@ use crate::fuzzing::search::Objectives;
 use crate::fuzzing::search::objectives::dominates;
 
 /// Chooses `count` parents for generation 0 by binary tournament on rank (Algorithm 1, line 6:
-/// crowding is not known yet). `ranks` holds the front of each individual, 0 the best; a tie goes
+/// crowding is not known yet). `ranks` holds the front of each script, 0 the best; a tie goes
 /// to the lower position.
 pub fn rank_tournament(ranks: &[usize], count: usize, rng: &mut impl Rng) -> Vec<usize> {
     tournament(ranks.len(), count, rng, |one, other| ranks[other] < ranks[one])
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn one_individual_is_its_own_tournament_and_none_has_none() {
+    fn one_script_is_its_own_tournament_and_none_has_none() {
         assert_eq!(rank_tournament(&[0], 3, &mut rng()), [0; 3]);
         assert!(rank_tournament(&[], 3, &mut rng()).is_empty());
     }

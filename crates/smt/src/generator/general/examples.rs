@@ -3,7 +3,7 @@
 
 use super::construct::Construct;
 use super::draft::Draft;
-use super::vocabulary::{Kind, Operator, Use, Vocabulary};
+use super::vocabulary::{Operator, SortGroup, Use, Vocabulary};
 use crate::smtlib::sort::Sort;
 use msf_support::random::FuzzRng;
 
@@ -18,7 +18,7 @@ const LARGEST: u32 = 3;
 pub(super) struct Subject {
     pub(super) vocabulary: usize,
     /// Its kind, with no other operator; `None` of a connective.
-    kind: Option<Kind>,
+    kind: Option<SortGroup>,
     operator: Operator,
 }
 
@@ -33,7 +33,8 @@ impl Subject {
                 let is_new =
                     all.iter().all(|it| !std::ptr::eq(it.operator.signature, operator.signature));
                 if is_new && !operator.signature.parameters.is_empty() {
-                    let kind = kind.map(|kind| Kind { operators: vec![operator], ..kind.clone() });
+                    let kind =
+                        kind.map(|kind| SortGroup { operators: vec![operator], ..kind.clone() });
                     all.push(Subject { vocabulary, kind, operator });
                 }
             }

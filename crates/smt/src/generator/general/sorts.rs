@@ -2,7 +2,7 @@
 
 use super::construct::Construct;
 use super::draft::{Draft, Rule};
-use super::vocabulary::{Kind, Operator, Use, name_of};
+use super::vocabulary::{Operator, SortGroup, Use, name_of};
 use crate::smtlib::fragment::NEVER_CHAINED;
 use crate::smtlib::signature::{Bindings, Signature, SortPattern};
 use crate::smtlib::sort::Sort;
@@ -35,7 +35,7 @@ impl<'a> Draft<'a> {
         self.sort_of(kind)
     }
 
-    fn kinds(&self, is_wanted: impl Fn(&Kind) -> bool) -> Vec<&'a Kind> {
+    fn kinds(&self, is_wanted: impl Fn(&SortGroup) -> bool) -> Vec<&'a SortGroup> {
         let kinds = self.vocabulary.kinds.iter();
         kinds.filter(|kind| is_wanted(kind) && !self.usable(&kind.operators).is_empty()).collect()
     }
@@ -47,7 +47,7 @@ impl<'a> Draft<'a> {
     }
 
     /// A sort of this kind that one of its operators takes.
-    pub(super) fn sort_of(&mut self, kind: &Kind) -> Option<Sort> {
+    pub(super) fn sort_of(&mut self, kind: &SortGroup) -> Option<Sort> {
         if let Some(sort) = self.one_of(&kind.defined) {
             return Some(sort);
         }

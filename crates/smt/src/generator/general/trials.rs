@@ -7,7 +7,7 @@ use super::construct::Construct;
 use super::draft::Draft;
 use super::parts::{self, Part};
 use super::read;
-use super::vocabulary::{Kind, Operator, Settings, Use, Vocabulary, sort_names};
+use super::vocabulary::{Operator, Settings, SortGroup, Use, Vocabulary, sort_names};
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::Script;
 use crate::smtlib::sort::Sort;
@@ -80,8 +80,8 @@ impl Trials<'_> {
     }
 
     /// A sort of this kind that the operator takes.
-    fn sample(&self, kind: &Kind, operator: Operator) -> Option<Sort> {
-        let only = Kind {
+    fn sample(&self, kind: &SortGroup, operator: Operator) -> Option<Sort> {
+        let only = SortGroup {
             operators: vec![operator],
             defined: kind.defined.iter().copied().take(1).collect(),
             ..kind.clone()
@@ -188,7 +188,7 @@ impl Trials<'_> {
         })
     }
 
-    fn tried_together(&self, kind: &Kind, operators: &[Operator]) -> Vec<Operator> {
+    fn tried_together(&self, kind: &SortGroup, operators: &[Operator]) -> Vec<Operator> {
         let are_accepted = self.accept(|draft| {
             let asserted = |&operator: &Operator| {
                 let sort = self.sample(kind, operator).filter(|_| self.has_sorts_of(operator))?;
@@ -211,7 +211,7 @@ impl Trials<'_> {
 
     /// The operator with as few literal arguments as the solvers allow. Unless `is_asserted`, its
     /// application is only read.
-    fn tried(&self, kind: &Kind, operator: Operator, is_asserted: bool) -> Option<Operator> {
+    fn tried(&self, kind: &SortGroup, operator: Operator, is_asserted: bool) -> Option<Operator> {
         self.tried_at(
             self.sample(kind, operator).filter(|_| self.has_sorts_of(operator))?,
             operator,
@@ -236,7 +236,7 @@ impl Trials<'_> {
         let Some(within) = self.vocabulary.within(part, fragment).filter(|it| it.is_limited) else {
             return false;
         };
-        let topic = within.kinds.last().filter(|_| within.kinds.iter().any(Kind::is_simple));
+        let topic = within.kinds.last().filter(|_| within.kinds.iter().any(SortGroup::is_simple));
         let sort = topic.and_then(|kind| Draft::new(&within, &mut rng_for(0, 0, 0)).sort_of(kind));
         self.accept(|draft| {
             draft.logic = Some(part.logic);

@@ -50,7 +50,7 @@ pub(super) enum Use {
 
 /// All sorts of one name.
 #[derive(Clone, Debug)]
-pub(super) struct Kind {
+pub(super) struct SortGroup {
     pub(super) name: Symbol,
     /// An operator belongs to the last kind that its signature names.
     pub(super) operators: Vec<Operator>,
@@ -67,7 +67,7 @@ pub(super) struct Kind {
 #[derive(Clone, Debug)]
 pub struct Vocabulary {
     /// In the order of the table, without `Bool`.
-    pub(super) kinds: Vec<Kind>,
+    pub(super) kinds: Vec<SortGroup>,
     /// The operators that name no sort but `Bool`.
     pub(super) core: Vec<Operator>,
     /// Each with how likely a script has it.
@@ -109,7 +109,7 @@ impl Vocabulary {
                 None => whole.core.push(operator),
             }
         }
-        whole.kinds.iter_mut().for_each(Kind::find_constructors);
+        whole.kinds.iter_mut().for_each(SortGroup::find_constructors);
         whole.kinds.retain(|kind| !kind.operators.is_empty());
         whole
     }
@@ -123,7 +123,7 @@ impl Vocabulary {
             });
             defined.sort_by_key(|sort| &sort.expression().indices);
             let uses = [Use::Variables, Use::Equality].into();
-            self.kinds.push(Kind {
+            self.kinds.push(SortGroup {
                 name,
                 operators: Vec::new(),
                 constructors: Vec::new(),
@@ -135,7 +135,7 @@ impl Vocabulary {
         })
     }
 
-    pub(super) fn kind_of(&self, sort: Sort) -> Option<&Kind> {
+    pub(super) fn kind_of(&self, sort: Sort) -> Option<&SortGroup> {
         let name = sort.expression().name;
         self.kinds.iter().find(|kind| kind.name == name)
     }
@@ -165,7 +165,7 @@ impl Vocabulary {
 
     /// The name of the last kind that has an operator of a logic: what that logic is about.
     fn last_kind_in(&self, limits: &Fragment) -> Option<Symbol> {
-        let is_listed = |kind: &&Kind| kind.operators.iter().any(|it| it.is_in(limits));
+        let is_listed = |kind: &&SortGroup| kind.operators.iter().any(|it| it.is_in(limits));
         self.kinds.iter().rfind(is_listed).map(|kind| kind.name)
     }
 
@@ -223,7 +223,7 @@ impl Vocabulary {
     }
 
     fn has_simple_kind(&self) -> bool {
-        self.kinds.iter().any(Kind::is_simple)
+        self.kinds.iter().any(SortGroup::is_simple)
     }
 }
 
@@ -233,7 +233,7 @@ impl Operator {
     }
 }
 
-impl Kind {
+impl SortGroup {
     /// The sorts of this kind in a signature.
     pub(super) fn patterns(
         &self,

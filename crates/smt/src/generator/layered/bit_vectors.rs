@@ -33,7 +33,7 @@ const NEWER: [&str; 10] = [
 
 /// What an operator needs of its operands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Kind {
+enum OperandRule {
     /// One of any width, or two of one width.
     Plain {
         operands: usize,
@@ -55,8 +55,8 @@ enum Kind {
 /// The part of a logic that has bit-vectors.
 #[derive(Debug)]
 pub(super) struct BitVectors {
-    terms: Vec<(Op, Kind)>,
-    predicates: Vec<(Op, Kind)>,
+    terms: Vec<(Op, OperandRule)>,
+    predicates: Vec<(Op, OperandRule)>,
     zero_extend: Op,
     sign_extend: Op,
     extract: Op,
@@ -65,7 +65,7 @@ pub(super) struct BitVectors {
 impl BitVectors {
     /// What `fragment` admits of them.
     pub(super) fn of(fragment: &Fragment, parameters: &Parameters) -> Box<dyn Part> {
-        let mut terms: Vec<(Op, Kind)> = Vec::new();
+        let mut terms: Vec<(Op, OperandRule)> = Vec::new();
         for op in fragment.operators.iter() {
             let name = op.name();
             let newer = NEWER.contains(&name) && !parameters.overflows;
@@ -117,25 +117,25 @@ impl BitVectors {
     }
 
     /// A random operator applied; a predicate stays one.
-    fn made(&self, op: Op, kind: Kind, build: &mut Build<'_>) -> Option<TermId> {
+    fn made(&self, op: Op, kind: OperandRule, build: &mut Build<'_>) -> Option<TermId> {
         let most = build.parameters.max_width;
         match kind {
-            Kind::Plain { operands: 1, .. } => {
+            OperandRule::Plain { operands: 1, .. } => {
                 let term = build.draw(any())?;
                 build.apply(op, &[], &[term])
             }
-            Kind::Plain { .. } => {
+            OperandRule::Plain { .. } => {
                 let (one, other) = self.pair(build)?;
                 build.apply(op, &[], &[one, other])
             }
-            Kind::Divides { signed } => {
+            OperandRule::Divides { signed } => {
                 let (one, divisor) = self.pair(build)?;
                 if build.parameters.division == Division::Guarded {
                     Self::guard(divisor, signed, build)?;
                 }
                 build.apply(op, &[], &[one, divisor])
             }
-            Kind::Concat => {
+            OperandRule::Concat => {
                 let (one, other) = (build.draw(any())?, build.draw(any())?);
                 let (first, second) = (width(build.terms, one)?, width(build.terms, other)?);
                 if first + second <= most {
@@ -151,32 +151,32 @@ impl BitVectors {
                     (self.adapted(one, left, build)?, self.adapted(other, right, build)?);
                 build.apply(op, &[], &[one, other])
             }
-            Kind::Extract => {
+            OperandRule::Extract => {
                 let term = build.draw(any())?;
                 let own = width(build.terms, term)?;
                 let high = below(build.rng, own as usize) as u32;
                 let low = between(build.rng, 0, high);
                 build.apply(op, &[high, low], &[term])
             }
-            Kind::Repeat => {
+            OperandRule::Repeat => {
                 let term = build.draw(any())?;
                 let own = width(build.terms, term)?;
                 let times = between(build.rng, 1, (most / own).max(1));
                 build.apply(op, &[times], &[term])
             }
-            Kind::Extend => {
+            OperandRule::Extend => {
                 let term = build.draw(any())?;
                 let own = width(build.terms, term)?;
                 let by = between(build.rng, 0, most.saturating_sub(own));
                 build.apply(op, &[by], &[term])
             }
-            Kind::Rotate => {
+            OperandRule::Rotate => {
                 let term = build.draw(any())?;
                 let own = width(build.terms, term)?;
                 let by = below(build.rng, own as usize) as u32;
                 build.apply(op, &[by], &[term])
             }
-            Kind::Choose => {
+            OperandRule::Choose => {
                 let condition = build.draw(any())?;
                 let bit = self.adapted(condition, 1, build)?;
                 let one = bits(build.terms, 1, 1);
@@ -293,12 +293,12 @@ fn width(terms: &Terms, term: TermId) -> Option<u32> {
     terms.sort(term).width()
 }
 
-fn is_predicate(kind: Kind) -> bool {
-    matches!(kind, Kind::Plain { predicate: true, .. })
+fn is_predicate(kind: OperandRule) -> bool {
+    matches!(kind, OperandRule::Plain { predicate: true, .. })
 }
 
 /// How an operator is applied; `None` of one that takes or gives no bit-vectors.
-fn kind_of(op: &str, signature: &Signature) -> Option<Kind> {
+fn kind_of(op: &str, signature: &Signature) -> Option<OperandRule> {
     let is_bits = |pattern: &SortPattern| match pattern {
         SortPattern::Application { name: own, .. } => *own == name(),
         SortPattern::Sort(sort) => sort.expression().name == name(),
@@ -306,20 +306,20 @@ fn kind_of(op: &str, signature: &Signature) -> Option<Kind> {
     };
     let predicate = signature.result.ground() == Some(Sort::BOOL);
     Some(match op {
-        "=" | "distinct" => Kind::Plain { operands: 2, predicate: true },
-        "ite" => Kind::Choose,
+        "=" | "distinct" => OperandRule::Plain { operands: 2, predicate: true },
+        "ite" => OperandRule::Choose,
         _ if !signature.parameters.iter().all(is_bits) || signature.parameters.is_empty() => {
             return None;
         }
-        "concat" => Kind::Concat,
-        "extract" => Kind::Extract,
-        "repeat" => Kind::Repeat,
-        "zero_extend" | "sign_extend" => Kind::Extend,
-        "rotate_left" | "rotate_right" => Kind::Rotate,
+        "concat" => OperandRule::Concat,
+        "extract" => OperandRule::Extract,
+        "repeat" => OperandRule::Repeat,
+        "zero_extend" | "sign_extend" => OperandRule::Extend,
+        "rotate_left" | "rotate_right" => OperandRule::Rotate,
         _ if !signature.indices.is_empty() || !(predicate || is_bits(&signature.result)) => {
             return None;
         }
-        _ if DIVISIONS.contains(&op) => Kind::Divides { signed: SIGNED.contains(&op) },
-        _ => Kind::Plain { operands: signature.parameters.len(), predicate },
+        _ if DIVISIONS.contains(&op) => OperandRule::Divides { signed: SIGNED.contains(&op) },
+        _ => OperandRule::Plain { operands: signature.parameters.len(), predicate },
     })
 }

@@ -4,7 +4,7 @@
 //! A term's size is the number of arguments in it: its symbols and literals, less one. Every
 //! operator has a variable below it, except in sorts without variables.
 
-use super::vocabulary::{BOOL, Kind, Rule, kinds, rules};
+use super::vocabulary::{BOOL, Rule, SortLeaves, kinds, rules};
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::script::{Command, Declaration, Script};
 use crate::smtlib::signature::table;
@@ -23,7 +23,7 @@ const JOINING: usize = 2;
 #[derive(Debug)]
 pub(super) struct Ranking {
     logic: Symbol,
-    kinds: Vec<Kind>,
+    kinds: Vec<SortLeaves>,
     rules: Vec<Rule>,
     /// By kind and size: how many terms there are, literals apart.
     terms: Vec<Vec<u128>>,
@@ -67,7 +67,7 @@ impl Ranking {
     }
 
     /// The sort that the logic is about.
-    pub(super) fn main_kind(&self) -> &Kind {
+    pub(super) fn main_kind(&self) -> &SortLeaves {
         &self.kinds[BOOL + 1]
     }
 

@@ -18,7 +18,7 @@ pub(super) const BOOL: usize = 0;
 
 /// A sort, and the terms of it that have no arguments or count as having none.
 #[derive(Debug)]
-pub(super) struct Kind {
+pub(super) struct SortLeaves {
     pub(super) sort: Sort,
     pub(super) has_variables: bool,
     /// Whether a script must declare the sort.
@@ -26,7 +26,7 @@ pub(super) struct Kind {
     pub(super) literals: Vec<Literal>,
 }
 
-impl Kind {
+impl SortLeaves {
     pub(super) fn literal(&self, number: usize, terms: &mut Terms) -> TermId {
         match &self.literals[number] {
             Literal::Value(value) => value.term(terms),
@@ -59,7 +59,7 @@ pub(super) struct Rule {
 }
 
 /// The sorts of a fragment's logic, `Bool` first.
-pub(super) fn kinds(fragment: &Fragment) -> Vec<Kind> {
+pub(super) fn kinds(fragment: &Fragment) -> Vec<SortLeaves> {
     let logic = fragment.logic.as_str();
     let letters = logic.strip_prefix("QF_").unwrap_or(logic);
     let named = |name| Sort::named(Symbol::new(name));
@@ -87,7 +87,7 @@ pub(super) fn kinds(fragment: &Fragment) -> Vec<Kind> {
     if letters.starts_with('A') {
         sorts.push((Sort::array(sorts[1].0, sorts[1].0), true));
     }
-    let kind = |(sort, has_variables)| Kind {
+    let kind = |(sort, has_variables)| SortLeaves {
         sort,
         has_variables,
         is_declared: declared.contains(&sort),
@@ -128,7 +128,7 @@ fn literals(sort: Sort, fragment: &Fragment) -> Vec<Literal> {
 
 /// The fragment's operators on these kinds, without connectives: scripts negate and join assertions
 /// by themselves.
-pub(super) fn rules(fragment: &Fragment, kinds: &[Kind]) -> Vec<Rule> {
+pub(super) fn rules(fragment: &Fragment, kinds: &[SortLeaves]) -> Vec<Rule> {
     let place = |sort: &Sort| kinds.iter().position(|kind| kind.sort == *sort);
     let values: Vec<Sort> =
         kinds.iter().filter(|kind| kind.has_variables).map(|kind| kind.sort).collect();

@@ -35,7 +35,7 @@ pub struct Pools {
 /// Constructions that are tried for each formula: with a small depth, few different ones may exist.
 const TRIES: usize = 4;
 
-/// The most characters of a formula. An instance repeats a fragment hundreds of times, so one with
+/// The most characters of a formula. A script repeats a fragment hundreds of times, so one with
 /// a literal of megabytes would be written out as gigabytes.
 const MOST_LENGTH: u64 = 250_000;
 

@@ -1,4 +1,4 @@
-//! Instances under a truth that needs no evaluator: a table of the seed's atoms.
+//! Scripts under a truth that needs no evaluator: a table of the seed's atoms.
 
 use super::assignment::Assignments;
 use super::*;
@@ -69,17 +69,17 @@ fn fragments_are_the_closed_boolean_subterms_whose_truth_is_known() {
 }
 
 #[test]
-fn every_instance_holds_and_keeps_its_bounds() {
+fn every_script_holds_and_keeps_its_bounds() {
     for number in 0..200 {
         let bounds = Bounds { depth: number % 5, assertions: 1 + number % 9 };
         let pools = pools(bounds, u64::from(number));
-        let instance = pools.instance(bounds, number % 2 == 0, &mut rng_for(7, 0, number));
-        let assertions: Vec<TermId> = instance.assertions().collect();
+        let made = pools.script(bounds, number % 2 == 0, &mut rng_for(7, 0, number));
+        let assertions: Vec<TermId> = made.assertions().collect();
         assert!((1..=bounds.assertions as usize).contains(&assertions.len()));
         for assertion in assertions {
-            assert_eq!(truth(&instance.terms, assertion), Some(true));
+            assert_eq!(truth(&made.terms, assertion), Some(true));
         }
-        let text = instance.print();
+        let text = made.print();
         assert!(
             !text.contains("let") && !text.contains(":named") && !text.contains("unused"),
             "{text}"
@@ -90,13 +90,13 @@ fn every_instance_holds_and_keeps_its_bounds() {
 }
 
 #[test]
-fn pushes_and_pops_of_incremental_instances_balance() {
+fn pushes_and_pops_of_incremental_scripts_balance() {
     let bounds = Bounds { depth: 4, assertions: 40 };
     let pools = pools(bounds, 3);
     let mut questions = 0;
     for number in 0..50 {
         let mut levels = 0_i64;
-        for command in pools.instance(bounds, true, &mut rng_for(11, 0, number)).commands {
+        for command in pools.script(bounds, true, &mut rng_for(11, 0, number)).commands {
             match command {
                 Command::Push(count) => levels += i64::from(count),
                 Command::Pop(count) => levels -= i64::from(count),
@@ -120,7 +120,7 @@ fn a_depth_of_nought_leaves_atoms_and_few_constructions_end() {
 #[test]
 fn pools_grow_with_the_seed_within_the_papers_ranges() {
     assert_eq!([1, 20, 100, 150, 9999].map(constructed_for), [200, 200, 1000, 1500, 1500]);
-    assert_eq!([1, 30, 50, 100, 9999].map(instances_for), [300, 300, 500, 1000, 1000]);
+    assert_eq!([1, 30, 50, 100, 9999].map(scripts_for), [300, 300, 500, 1000, 1000]);
 }
 
 const STRINGS: &str = "(declare-sort A 0)\n(declare-fun a () String)\n(declare-fun x () Int)\n\
@@ -171,7 +171,7 @@ fn inclined_assignments_hold_where_random_ones_hardly_do() {
 }
 
 #[test]
-fn long_literals_do_not_make_huge_instances() {
+fn long_literals_do_not_make_huge_scripts() {
     let pools = |letters: usize| {
         let text = format!("(declare-const x String)(assert (= x \"{}\"))", "a".repeat(letters));
         let script = Script::read(&text);
@@ -179,8 +179,7 @@ fn long_literals_do_not_make_huge_instances() {
     };
     assert!(pools(300_000).is_none());
     let pools = pools(100_000).expect("a fragment");
-    let instance =
-        pools.instance(Bounds { depth: 64, assertions: 8 }, false, &mut rng_for(1, 0, 1));
-    let text = instance.print();
-    assert!(text.len() < 250_000 * instance.assertions().count(), "{}", text.len());
+    let made = pools.script(Bounds { depth: 64, assertions: 8 }, false, &mut rng_for(1, 0, 1));
+    let text = made.print();
+    assert!(text.len() < 250_000 * made.assertions().count(), "{}", text.len());
 }

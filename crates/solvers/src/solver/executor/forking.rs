@@ -37,13 +37,13 @@ pub(super) struct Forking {
     warm_up: Option<WarmUp>,
     mode: Mode,
     /// The most recently used last.
-    kinds: Mutex<Vec<(Kind, Arc<Mutex<State>>)>>,
+    kinds: Mutex<Vec<(ServerKey, Arc<Mutex<State>>)>>,
     cleaned_at: Mutex<Instant>,
 }
 
 /// What the runs of one server have in common.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Kind {
+struct ServerKey {
     arguments: Vec<OsString>,
     environment: Vec<(OsString, OsString)>,
     /// The beginning of the scripts, which the server has read; `None` if it forks before it reads
@@ -96,7 +96,7 @@ impl Forking {
 
     /// Those that no thread is starting or looking up.
     fn servers(&self) -> Vec<Arc<Server>> {
-        let server = |(_, state): &(Kind, Arc<Mutex<State>>)| match &*state.try_lock()? {
+        let server = |(_, state): &(ServerKey, Arc<Mutex<State>>)| match &*state.try_lock()? {
             State::Serving(server) => Some(Arc::clone(server)),
             _ => None,
         };
@@ -140,7 +140,7 @@ impl Forking {
         interrupt: &Interrupt,
     ) -> Result<Option<Run>, NotServed> {
         let Watching { pause, covering, sampling } = task.watching;
-        let kind = Kind {
+        let kind = ServerKey {
             arguments: task.command.arguments.clone(),
             environment: task.command.environment.clone(),
             header: header.map(str::to_owned),
@@ -170,7 +170,7 @@ impl Forking {
         })
     }
 
-    fn state_of(&self, kind: &Kind) -> Arc<Mutex<State>> {
+    fn state_of(&self, kind: &ServerKey) -> Arc<Mutex<State>> {
         let mut kinds = self.kinds.lock();
         let known =
             kinds.iter().rposition(|(other, _)| other == kind).map(|place| kinds.remove(place));
@@ -185,7 +185,7 @@ impl Forking {
     fn server(
         &self,
         state: &mut State,
-        kind: &Kind,
+        kind: &ServerKey,
         task: &Task<'_>,
         patience: u32,
         interrupt: &Interrupt,
@@ -260,9 +260,9 @@ impl Executor for Forking {
 
 /// Drops the oldest of the kinds with a server, or of those without, if there is no room for
 /// another.
-fn make_room(kinds: &mut Vec<(Kind, Arc<Mutex<State>>)>, like: &Kind, has_server: bool) {
+fn make_room(kinds: &mut Vec<(ServerKey, Arc<Mutex<State>>)>, like: &ServerKey, has_server: bool) {
     // One that is locked is in use.
-    let is_such = |(kind, state): &(Kind, Arc<Mutex<State>>)| {
+    let is_such = |(kind, state): &(ServerKey, Arc<Mutex<State>>)| {
         kind.has_breakpoints == like.has_breakpoints
             && state.try_lock().is_some_and(|it| matches!(*it, State::Serving(_)) == has_server)
     };

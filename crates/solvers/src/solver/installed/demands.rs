@@ -25,15 +25,15 @@ const TIME_LIMITS: [&str; 6] =
 pub(super) type KnownCommands = Mutex<HashMap<String, bool>>;
 
 impl Solver {
-    /// The command that solves the script `text`, which is in the file `instance`.
-    pub fn command_for(&self, text: &str, instance: &Path, mut options: RunOptions) -> Command {
+    /// The command that solves the script `text`, which is in `script_file`.
+    pub fn command_for(&self, text: &str, script_file: &Path, mut options: RunOptions) -> Command {
         let is_incremental = |part: &str| {
             let count = |command| part.lines().filter(|line| line.starts_with(command)).count();
             count("(push ") > 0 || count("(check-sat") > 1
         };
         options.incremental |=
             !self.profile.incremental.is_empty() && text.split("\n(reset)").any(is_incremental);
-        let mut command = self.command_with(instance, options);
+        let mut command = self.command_with(script_file, options);
         // This expert option changes how cvc5 solves every script.
         if self.has_safe_mode() && ["(as const ", "(eqrange "].iter().any(|it| text.contains(it)) {
             command.arguments.insert(self.profile.arguments.len(), "--arrays-exp".into());

@@ -52,9 +52,9 @@ impl Scratch {
     /// # Errors
     /// [`ProcessError::Scratch`] when it cannot be made.
     pub fn new() -> Result<Self, ProcessError> {
-        match Place::best() {
-            Place::Memory => Self::at(Place::Memory).or_else(|_| Self::at(Place::Disk)),
-            Place::Disk => Self::at(Place::Disk),
+        match Medium::best() {
+            Medium::Memory => Self::at(Medium::Memory).or_else(|_| Self::at(Medium::Disk)),
+            Medium::Disk => Self::at(Medium::Disk),
         }
     }
 
@@ -63,12 +63,12 @@ impl Scratch {
     /// # Errors
     /// [`ProcessError::Scratch`] when it cannot be made.
     pub fn on_disk() -> Result<Self, ProcessError> {
-        Self::at(Place::Disk)
+        Self::at(Medium::Disk)
     }
 
-    fn at(place: Place) -> Result<Self, ProcessError> {
+    fn at(medium: Medium) -> Result<Self, ProcessError> {
         static NEXT: AtomicU64 = AtomicU64::new(0);
-        let root = Root::shared(place)
+        let root = Root::shared(medium)
             .map_err(|(folder, source)| ProcessError::Scratch { folder, source })?;
         let path = root.path.join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
         fs::create_dir(&path)
@@ -83,8 +83,8 @@ impl Scratch {
     /// [`ProcessError::Scratch`] when it cannot be written.
     pub fn write(&mut self, name: &str, text: &[u8]) -> Result<(), ProcessError> {
         let written = self.write_here(name, text);
-        if written.is_err() && self.root.place == Place::Memory {
-            *self = Self::at(Place::Disk)?;
+        if written.is_err() && self.root.medium == Medium::Memory {
+            *self = Self::at(Medium::Disk)?;
             return self.write_here(name, text);
         }
         written
@@ -133,14 +133,14 @@ fn unlock(folder: &Path) {
 
 /// What the folders lie on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Place {
+enum Medium {
     Memory,
     Disk,
 }
 
-impl Place {
+impl Medium {
     /// The faster one, unless the user chose another, or there is little room in it now.
-    fn best() -> Place {
+    fn best() -> Medium {
         static IS_SAID: OnceLock<bool> = OnceLock::new();
         let is_said = || std::env::var_os("TMPDIR").is_some_and(|folder| !folder.is_empty());
         let has_room = || {
@@ -151,13 +151,13 @@ impl Place {
                 it.filesystem_type() == TMPFS_MAGIC && free >= LEAST_MEMORY
             })
         };
-        if *IS_SAID.get_or_init(is_said) || !has_room() { Place::Disk } else { Place::Memory }
+        if *IS_SAID.get_or_init(is_said) || !has_room() { Medium::Disk } else { Medium::Memory }
     }
 
     fn folder(self) -> PathBuf {
         match self {
-            Place::Memory => MEMORY.into(),
-            Place::Disk => std::env::temp_dir(),
+            Medium::Memory => MEMORY.into(),
+            Medium::Disk => std::env::temp_dir(),
         }
     }
 }
@@ -165,7 +165,7 @@ impl Place {
 /// The root of our process's scratch folders in one place.
 #[derive(Debug)]
 struct Root {
-    place: Place,
+    medium: Medium,
     path: PathBuf,
     /// Locked while we live.
     _lock: File,
@@ -173,18 +173,18 @@ struct Root {
 
 impl Root {
     /// The root in use, or a new one.
-    fn shared(place: Place) -> Result<Arc<Root>, (PathBuf, io::Error)> {
+    fn shared(medium: Medium) -> Result<Arc<Root>, (PathBuf, io::Error)> {
         static CURRENT: [Mutex<Weak<Root>>; 2] = [Mutex::new(Weak::new()), Mutex::new(Weak::new())];
         static SWEPT: Once = Once::new();
         static NEXT: AtomicU64 = AtomicU64::new(0);
-        let mut current = CURRENT[place as usize].lock();
+        let mut current = CURRENT[medium as usize].lock();
         if let Some(root) = current.upgrade() {
             return Ok(root);
         }
-        let parent = place.folder();
+        let parent = medium.folder();
         SWEPT.call_once(|| {
-            [Place::Memory, Place::Disk]
-                .map(Place::folder)
+            [Medium::Memory, Medium::Disk]
+                .map(Medium::folder)
                 .iter()
                 .for_each(|it| sweep(it, SWEEP_AGE));
         });
@@ -200,16 +200,16 @@ impl Root {
                 break path;
             }
         };
-        let root = Arc::new(Root::at(place, &path).map_err(|source| (path, source))?);
+        let root = Arc::new(Root::at(medium, &path).map_err(|source| (path, source))?);
         *current = Arc::downgrade(&root);
         Ok(root)
     }
 
-    fn at(place: Place, path: &Path) -> io::Result<Root> {
+    fn at(medium: Medium, path: &Path) -> io::Result<Root> {
         fs::DirBuilder::new().mode(0o700).create(path)?;
         let lock = File::create(path.join(LOCK))?;
         lock.lock()?;
-        Ok(Root { place, path: path.to_owned(), _lock: lock })
+        Ok(Root { medium, path: path.to_owned(), _lock: lock })
     }
 }
 
@@ -257,7 +257,7 @@ mod tests {
     #[test]
     fn a_root_is_private_and_a_pipe_in_place_of_a_lock_blocks_nobody() {
         let parent = tempfile::tempdir().expect("a folder");
-        let root = Root::at(Place::Disk, &parent.path().join("root")).expect("a root");
+        let root = Root::at(Medium::Disk, &parent.path().join("root")).expect("a root");
         assert_eq!(root.path.metadata().expect("it is there").permissions().mode() & 0o777, 0o700);
         nix::unistd::mkfifo(&parent.path().join(LOCK), nix::sys::stat::Mode::S_IRWXU)
             .expect("a pipe");
@@ -307,7 +307,7 @@ mod tests {
 
     #[test]
     fn a_folder_in_memory_that_cannot_be_written_to_gives_way_to_one_on_disk() {
-        let Ok(mut scratch) = Scratch::at(Place::Memory) else { return };
+        let Ok(mut scratch) = Scratch::at(Medium::Memory) else { return };
         fs::remove_dir(scratch.path()).expect("removed");
         scratch.write("instance", b"x").expect("write");
         assert!(
@@ -320,9 +320,9 @@ mod tests {
     fn sweeping_removes_abandoned_roots_and_spares_the_living_and_the_foreign() {
         let parent = tempfile::tempdir().expect("folder");
         let living =
-            Root::at(Place::Disk, &parent.path().join(format!("{PREFIX}1-0"))).expect("living");
+            Root::at(Medium::Disk, &parent.path().join(format!("{PREFIX}1-0"))).expect("living");
         let dead = parent.path().join(format!("{PREFIX}2-0"));
-        drop(Root::at(Place::Disk, &dead).expect("dead"));
+        drop(Root::at(Medium::Disk, &dead).expect("dead"));
         fs::create_dir(&dead).expect("dead again");
         fs::write(dead.join(LOCK), "").expect("lock file");
         let foreign = parent.path().join("other");

@@ -1,7 +1,7 @@
 //! Starts a child process: `clone` that shares our memory until `exec`, as `posix_spawn` does, but
 //! with the process group, death signal, limits and descriptors that a run needs.
 //!
-//! `fork` would copy our page tables for every run (milliseconds for a campaign's heap);
+//! `fork` would copy our page tables for every run (milliseconds for a search's heap);
 //! `posix_spawn` cannot set limits or a death signal. Between `clone` and `exec` the child runs on
 //! a stack of its own and only makes system calls on data prepared beforehand: no allocation, no
 //! lock.

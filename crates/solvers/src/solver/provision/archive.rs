@@ -12,18 +12,18 @@ use super::{ProvisionError, Setup, record, unpack};
 
 /// The two kinds of package.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum PackageKind {
     /// Built, for this machine.
     Wheel,
     /// As source.
     Source,
 }
 
-impl Kind {
+impl PackageKind {
     pub(super) fn name(self) -> &'static str {
         match self {
-            Kind::Wheel => "wheel",
-            Kind::Source => "source",
+            PackageKind::Wheel => "wheel",
+            PackageKind::Source => "source",
         }
     }
 }
@@ -97,11 +97,11 @@ pub(super) fn unpack(
     setup: &Setup<'_>,
     file: &Path,
     folder: &Path,
-    kind: Kind,
+    kind: PackageKind,
 ) -> Result<(), ProvisionError> {
     let unpacked = fs::File::open(file).and_then(|archive| match kind {
-        Kind::Wheel => unpack::zip(archive, folder, setup.interrupt),
-        Kind::Source => unpack::tar_gz(archive, folder, setup.interrupt),
+        PackageKind::Wheel => unpack::zip(archive, folder, setup.interrupt),
+        PackageKind::Source => unpack::tar_gz(archive, folder, setup.interrupt),
     });
     match unpacked {
         Ok(()) => Ok(()),

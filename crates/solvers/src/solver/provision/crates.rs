@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::archive::{self, Kind};
+use super::archive::{self, PackageKind};
 use super::{ProvisionError, Setup, Step, record, tool};
 use crate::solver::process::Command;
 
@@ -40,7 +40,7 @@ pub(super) fn unpack(
         setup.profiles.pin(name, version, KIND),
         &archive::hash_file(&archive)?,
     )?;
-    archive::unpack(setup, &archive, parent, Kind::Source)?;
+    archive::unpack(setup, &archive, parent, PackageKind::Source)?;
     let unpacked = parent.join(format!("{name}-{version}"));
     fs::rename(&unpacked, parent.join(name))
         .map_err(|source| ProvisionError::files(&unpacked, source))

@@ -21,7 +21,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::archive::{self, Kind, hash_text};
+use super::archive::{self, PackageKind, hash_text};
 use super::c_source::{CSource, RUNTIME};
 use super::compiler::{self, Compiler};
 use super::record::{self, Installed};
@@ -196,13 +196,13 @@ impl Build {
         folder: &Path,
         compiler: &Compiler,
     ) -> Result<Self, ProvisionError> {
-        let download = pypi::download(setup, package, release, Kind::Source, false)?;
+        let download = pypi::download(setup, package, release, PackageKind::Source, false)?;
         (setup.progress)(Step::Stage(&format!(
             "unpacking and configuring {package} {release} for {}",
             compiler.banner
         )));
         let unpacked = setup.cache.temporary()?;
-        archive::unpack(setup, &download.file, unpacked.path(), Kind::Source)?;
+        archive::unpack(setup, &download.file, unpacked.path(), PackageKind::Source)?;
         // The archive holds one folder, named after the package.
         let inner = fs::read_dir(unpacked.path())
             .ok()

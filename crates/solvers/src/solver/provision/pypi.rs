@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
-use super::archive::{Kind, check_hash, hash_file, move_into_place, unpack};
+use super::archive::{PackageKind, check_hash, hash_file, move_into_place, unpack};
 use super::{Cache, ProvisionError, Setup, Step, launcher, record, tool};
 use crate::solver::profile::{Launcher, Profile};
 
@@ -53,10 +53,10 @@ pub(super) fn unpacked(
     let folder = place(setup.cache, package, release);
     let _lock = setup.cache.lock(&format!("{package}-{release}"), setup)?;
     if !folder.is_dir() {
-        let download = download(setup, package, release, Kind::Wheel, fits_any_python)?;
+        let download = download(setup, package, release, PackageKind::Wheel, fits_any_python)?;
         (setup.progress)(Step::Stage(&format!("unpacking {package} {release}")));
         let unpacked = setup.cache.temporary()?;
-        unpack(setup, &download.file, unpacked.path(), Kind::Wheel)?;
+        unpack(setup, &download.file, unpacked.path(), PackageKind::Wheel)?;
         setup.cache.make("packages")?;
         move_into_place(unpacked, &folder)?;
     }
@@ -69,7 +69,7 @@ pub(super) fn download(
     setup: &Setup<'_>,
     package: &str,
     release: &str,
-    kind: Kind,
+    kind: PackageKind,
     fits_any_python: bool,
 ) -> Result<Download, ProvisionError> {
     let purpose = format!("download {package} {release}");
@@ -88,9 +88,9 @@ pub(super) fn download(
             .arg("--requirement")
             .arg(&requirements)
             .arg(match kind {
-                Kind::Wheel => "--only-binary=:all:".to_owned(),
+                PackageKind::Wheel => "--only-binary=:all:".to_owned(),
                 // Only this package: its build tools may be wheels.
-                Kind::Source => format!("--no-binary={package}"),
+                PackageKind::Source => format!("--no-binary={package}"),
             })
             .args(pinned.map(|_| "--require-hashes"))
             .args(python_version);

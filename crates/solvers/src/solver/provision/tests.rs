@@ -226,7 +226,7 @@ fn archives_write_nothing_outside_of_their_folder() {
     );
     fs::create_dir(&home).expect("a folder");
     let before = files(scratch.path());
-    archive::unpack(&setup, &wheel, &home, archive::Kind::Wheel)
+    archive::unpack(&setup, &wheel, &home, archive::PackageKind::Wheel)
         .expect("what is outside is put inside");
     let outside = |names: Vec<String>| -> Vec<String> {
         names.into_iter().filter(|name| !name.starts_with("home/")).collect()
@@ -250,7 +250,7 @@ fn archives_write_nothing_outside_of_their_folder() {
     ] {
         let file = archive(scratch.path(), name, tar, &members);
         let before = files(scratch.path());
-        let refused = archive::unpack(&setup, &file, &home, archive::Kind::Source);
+        let refused = archive::unpack(&setup, &file, &home, archive::PackageKind::Source);
         assert!(matches!(refused, Err(ProvisionError::ToolFailed { .. })), "{name}: {refused:?}");
         assert_eq!(outside(files(scratch.path())), outside(before), "{name}");
     }
@@ -260,7 +260,7 @@ fn archives_write_nothing_outside_of_their_folder() {
         tar,
         "add('package/file', 'x')\nlink('package/c/link', '../file')",
     );
-    archive::unpack(&setup, &good, &home, archive::Kind::Source).expect("it is sound");
+    archive::unpack(&setup, &good, &home, archive::PackageKind::Source).expect("it is sound");
     assert!(home.join("package/file").is_file() && home.join("package/c/link").is_file());
 }
 

@@ -10,8 +10,8 @@ use crate::commands::job::compare::rounds::Rounds;
 use crate::commands::job::triage::{Extent, Given, Loss, TriageRequest, triaged};
 use crate::defects::compare::{Change, Compared, Pair, Row, Run};
 use crate::defects::oracle::judge::thresholds::{clearly_within, still_slower_than};
-use crate::defects::reports::{DefectReport, Dropped, Fold, Reason};
-use crate::defects::results::instances_of;
+use crate::defects::reports::{DefectReport, Doubt, Dropped, Reason};
+use crate::defects::results::script_files_of;
 use crate::defects::store::views::{CLUSTERS, REPORT};
 use msf_solvers::solver::process::Interrupt;
 use msf_support::number::counted;
@@ -77,7 +77,7 @@ pub(super) fn triage(
             losses.iter_mut().filter(|row| defect.members.iter().any(|it| it.path == row.path));
         members.for_each(|row| row.change = row.change.or(Some(defect.number)));
     }
-    let names = instances_of(&triage.inputs)?.into_iter().map(|it| it.name);
+    let names = script_files_of(&triage.inputs)?.into_iter().map(|it| it.name);
     note_dropped(&mut losses, &names.zip(0..).collect(), &list.dropped);
 
     compared.changes = list.defects.iter().map(|it| describe(it, &losses)).collect();
@@ -95,8 +95,8 @@ fn choose_limit(Pair { target, reference }: &Pair<Run>) -> Duration {
 
 /// `places` has the place of each loss by its name in the triage.
 fn note_dropped(losses: &mut [&mut Row], places: &HashMap<String, usize>, dropped: &[Dropped]) {
-    for Dropped { instance, reason, .. } in dropped {
-        let Some(&place) = places.get(instance) else { continue };
+    for Dropped { name, reason, .. } in dropped {
+        let Some(&place) = places.get(name) else { continue };
         match reason {
             Reason::KnownCause(_) | Reason::KnownPattern(_) => losses[place].known = true,
             Reason::NotTried(_) => {
@@ -122,9 +122,9 @@ fn describe(defect: &DefectReport, losses: &[&mut Row]) -> Change {
         cause: cause.headline(),
         function: cause.function.clone(),
         queries: members.map(|row| row.name.clone()).collect(),
-        example: defect.instance.clone(),
+        example: defect.script.clone(),
         option: cure.or(cause.cures.first()).cloned(),
-        doubt: unconfirmed.or(cause.folded.map(Fold::reason)),
+        doubt: unconfirmed.or(cause.doubt.map(Doubt::reason)),
         report: format!("{TRIAGE}/{CLUSTERS}/{number:03}/{REPORT}"),
     }
 }

@@ -16,7 +16,7 @@ use crate::defects::hunt::choices::Minimise;
 use crate::defects::hunt::outcome::{Defect, Outcome, names};
 use crate::defects::hunt::source::Themselves;
 use crate::defects::hunt::{Ended, Plan, Screening};
-use crate::defects::oracle::correctness::Kind;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::prover::Prover;
 use msf_smt::operator::storm::Bounds;
 use msf_smt::smtlib::script::Script;
@@ -99,7 +99,7 @@ fn load_scripts(
 }
 
 fn is_fault(defect: &Defect) -> bool {
-    defect.kind != Kind::Incompleteness && !defect.unfinished
+    defect.kind != FindingKind::Incompleteness && !defect.unfinished
 }
 
 /// An opposite answer is no regression if only the reference is proven wrong.
@@ -108,7 +108,7 @@ fn note_findings(row: &mut Row, outcome: &Outcome, solvers: Pair<&str>) {
         defect.seed == row.name
             || outcome.seen.iter().any(|it| it.defect == defect.number && it.seed == row.name)
     };
-    let is_proven = |defect: &&Defect| defect.kind.is_wrong() && defect.kind != Kind::Crash;
+    let is_proven = |defect: &&Defect| defect.kind.is_wrong() && defect.kind != FindingKind::Crash;
     let proven: Vec<&Defect> = outcome.defects.iter().filter(shows).filter(is_proven).collect();
     let is_wrong =
         solvers.map(|solver| proven.iter().any(|it| it.solvers.iter().any(|it| it == solver)));

@@ -2,7 +2,7 @@ use std::fs;
 use std::path::Path;
 
 use super::*;
-use crate::fuzzing::campaign::Usage;
+use crate::fuzzing::run::Usage;
 
 fn summary() -> Summary {
     serde_json::from_value(serde_json::json!({
@@ -110,15 +110,14 @@ fn a_run_that_was_interrupted_says_how_it_goes_on() {
 fn each_distinct_defect_is_named_with_its_assertions_and_its_file() {
     let root = tempfile::tempdir().expect("a folder");
     let long = "c".repeat(60);
-    let instance = format!(
+    let script = format!(
         "(declare-fun a () String)\n(assert (= a \"b\"))\n(assert true)\n\
          (assert (= a \"{long}\"))\n(assert false)\n(check-sat)\n"
     );
     let folder = root.path().join("defects/001");
     fs::create_dir_all(&folder).expect("a folder");
     let report = r#"{"number":1,"cause":{"summary":"`str.at`","function":"f","joined":[{"because":"","certainty":"low"}]}}"#;
-    for (name, text) in
-        [("instance.smt2", ""), ("reduced.smt2", &instance), ("report.json", report)]
+    for (name, text) in [("instance.smt2", ""), ("reduced.smt2", &script), ("report.json", report)]
     {
         fs::write(folder.join(name), text).expect("a file");
     }

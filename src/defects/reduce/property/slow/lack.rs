@@ -8,7 +8,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
 use crate::defects::reduce::property::Rigour;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 

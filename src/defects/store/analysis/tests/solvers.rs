@@ -17,7 +17,7 @@ use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::printer::print_term;
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::TermId;
-use msf_solvers::evaluate::individual::Timed;
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::settings::{OptionChange, OptionChangeKind};

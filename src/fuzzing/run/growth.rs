@@ -1,0 +1,177 @@
+//! Searches templates beside the scripts, one generation at a time, and gives the slow ones to the
+//! defect store.
+
+use std::sync::Arc;
+
+use super::candidates::class_of;
+use super::error::FuzzRunError;
+use super::jobs::{Finished, Jobs, ScreenedTemplate};
+use super::ledger::weigh_causes;
+use super::running::FuzzRun;
+use crate::defects::explain::Measured;
+use crate::defects::growth::{Screening, Slow};
+use crate::defects::reduce::property::Meter;
+use crate::defects::reports::candidate::{SearchResult, SearchRun};
+use crate::defects::store::{Candidate, Clues, Form, Origin, Stored};
+use crate::fuzzing::search::templates::Member;
+use msf_support::isolate::isolated;
+use msf_support::pool::Priority;
+use msf_support::storage::{names, read_json, write_atomically};
+
+/// CPU seconds of search before the first template. A shorter run could confirm none.
+const FIRST_SECONDS: f64 = 20.0;
+/// The time of templates for each second of scripts, while neither has shown a cause. Both times
+/// include the examination.
+const FIRST_SHARE: f64 = 0.5;
+/// The numbers of templates begin here, above those of all scripts.
+const FIRST_ID: u32 = 1 << 31;
+
+impl<'a> FuzzRun<'a> {
+    pub(super) fn read_templates(&mut self) -> Result<(), FuzzRunError> {
+        let path = self.recorder.directory().path(names::TEMPLATES);
+        self.templates = read_json(&path)?.unwrap_or_default();
+        Ok(())
+    }
+
+    pub(super) fn is_screening_templates(&self) -> bool {
+        !self.screened.is_empty()
+    }
+
+    /// Whether templates have had less time than their yield deserves, by the rule of the ledger.
+    pub(super) fn are_templates_due(&self, jobs: &Jobs<'_, '_>) -> bool {
+        let examiner = jobs.examiner;
+        let is_wanted = self.setup.config.searches_templates()
+            && examiner.learns
+            && examiner.templates.is_some();
+        let searched = self.searched_seconds();
+        if !is_wanted || searched - self.templates.solver_seconds < FIRST_SECONDS {
+            return false;
+        }
+
+        let of_templates = self.templates.solver_seconds + self.store.template_seconds();
+        let of_scripts = searched + self.store.seconds() + self.checks.seconds - of_templates;
+
+        let (templates, scripts): (Vec<u32>, Vec<u32>) =
+            self.store.first_script_ids().partition(|&id| id >= FIRST_ID);
+        let weigh = |causes: &[u32]| weigh_causes(causes.len() as u32);
+        of_templates < FIRST_SHARE * of_scripts * weigh(&templates) / weigh(&scripts)
+    }
+
+    /// Gives the jobs the next generation, and says whether there is one.
+    pub(super) fn begin_templates(&mut self, jobs: &Jobs<'_, 'a>) -> bool {
+        let Some(solvers) = jobs.examiner.templates else { return false };
+        let counted = Arc::new(self.templates.population.counted_functions());
+
+        for (slot, (template, family)) in
+            self.templates.breed(&self.setup, &self.state).into_iter().enumerate()
+        {
+            let halt = jobs.search_halt.clone();
+            let counted = Arc::clone(&counted);
+            self.screened.push(None);
+
+            jobs.pool.submit(Priority::Ordinary, move |_| {
+                let meter = Meter::default();
+                let screening =
+                    isolated(|| solvers.screen_template(&template, &counted, &meter, &halt));
+                let screening = screening.unwrap_or_else(|message| {
+                    tracing::error!(message, "this program failed on a template");
+                    Ok(Screening::default())
+                });
+
+                let seconds = meter.spent().solver_seconds;
+                Finished::Template(
+                    slot,
+                    Box::new(ScreenedTemplate { template, family, screening, seconds }),
+                )
+            });
+        }
+        self.is_screening_templates()
+    }
+
+    /// Takes the generation in when its last template has ended, in the order of the slots.
+    pub(super) fn finish_template(
+        &mut self,
+        slot: usize,
+        screened: ScreenedTemplate,
+    ) -> Result<(), FuzzRunError> {
+        self.screened[slot] = Some(screened);
+        if self.screened.iter().any(Option::is_none) {
+            return Ok(());
+        }
+
+        let mut offspring = Vec::new();
+        self.template_failures.clear();
+        for ScreenedTemplate { template, family, screening, seconds } in
+            std::mem::take(&mut self.screened).into_iter().flatten()
+        {
+            self.templates.solver_seconds += seconds;
+            self.templates.source_of(family).solver_seconds += seconds;
+            let Screening { difference, slow, counted, failure } = match screening {
+                Err(error) if error.is_interrupt() => continue,
+                screening => screening?,
+            };
+
+            self.templates.tried += 1;
+            self.template_failures.push(failure);
+            let function = slow.map(|it| self.note_slow(it, family)).transpose()?;
+            offspring.push(Member { template, family, difference, function, counted });
+        }
+
+        if self.setup.config.variant.is_guided() {
+            self.templates.population.select(offspring);
+        } else {
+            self.templates.population.note_counts(&offspring);
+        }
+        self.templates.generation += 1;
+
+        let json = serde_json::to_vec(&self.templates).unwrap_or_default();
+        Ok(write_atomically(&self.recorder.directory().path(names::TEMPLATES), &json)?)
+    }
+
+    /// Returns where the template is slow. For each function, the store gets one template of the
+    /// first, second, fourth… family. One fix cures them all, and relatives mostly fare alike.
+    fn note_slow(&mut self, slow: Slow, family: u64) -> Result<String, FuzzRunError> {
+        // Without a name, nothing shows that an offspring is slow for a new reason.
+        let named = slow.growing.function.group().map(str::to_owned);
+        let function = named.unwrap_or_else(|| format!("unnamed in family {family}"));
+
+        self.templates.slow += 1;
+        let families = self.templates.population.count(&function, family);
+        self.templates.source_of(family).functions += u32::from(families == Some(1));
+
+        if families.is_some_and(usize::is_power_of_two) {
+            self.save_template(slow)?;
+        }
+        Ok(function)
+    }
+
+    fn save_template(&mut self, slow: Slow) -> Result<(), FuzzRunError> {
+        let Slow { growing, target, reference } = slow;
+        let class = class_of(&growing.template.example());
+        let config = self.setup.config;
+        let describe = |solver: &str, run: &Measured| SearchRun {
+            solver: solver.to_owned(),
+            answer: run.result.clone(),
+            cpu_seconds: run.seconds,
+            wall_seconds: run.seconds,
+            peak_memory_bytes: 0,
+        };
+
+        let candidate = Candidate {
+            bred_as: (FIRST_ID.saturating_add(self.templates.tried as u32), class),
+            script: Stored(growing.script()),
+            text: growing.text(self.setup.dialect),
+            search: SearchResult {
+                generation: 0,
+                limit_seconds: (target.seconds * 1e3).floor() / 1e3,
+                target: describe(&config.target, &target),
+                reference: describe(&config.reference, &reference),
+                imported: None,
+            },
+            origin: Origin::Template,
+            clues: Some(Clues::default()),
+        };
+        self.has_news = true;
+        Ok(self.folders.add_narrowed(&mut self.store, candidate, Form::of_template(growing))?)
+    }
+}

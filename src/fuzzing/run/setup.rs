@@ -1,0 +1,137 @@
+//! What a run is given.
+
+use std::collections::BTreeSet;
+
+use super::extensions::Extensions;
+use super::monitor::Monitor;
+use crate::defects::growth::Screening;
+use crate::defects::reduce::property::Meter;
+use crate::defects::store::{self, Examine};
+use crate::fuzzing::config::RunConfig;
+use crate::fuzzing::record::format::LineTable;
+use crate::fuzzing::record::{ObservationLog, Recorder};
+use crate::fuzzing::search::reach::CodeMap;
+use msf_smt::generator::general::General;
+use msf_smt::generator::{Generator, Grammar};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::fragment::Fragment;
+use msf_smt::smtlib::script::Script;
+use msf_smt::template::Template;
+use msf_solvers::evaluate::{Evaluate, Evaluator};
+use msf_solvers::solver::process::{Breakpoints, Interrupt};
+use msf_solvers::trace::Trace;
+
+/// Where evaluations come from.
+#[derive(Clone, Copy)]
+pub(crate) enum Source<'a> {
+    /// The solvers, and for what this run's log holds already, the log.
+    Solvers {
+        evaluate: &'a dyn Evaluate,
+        /// The same solvers, if an evaluation's runs do not depend on each other.
+        separately: Option<&'a Evaluator>,
+        examiner: Examiner<'a>,
+    },
+    /// The log of another run.
+    Replay(&'a ObservationLog),
+}
+
+impl<'a> Source<'a> {
+    /// The log that evaluations are taken from: that of the replayed run, else the recorder's.
+    pub(super) fn log(self, recorder: &'a Recorder) -> &'a ObservationLog {
+        match self {
+            Source::Replay(log) => log,
+            Source::Solvers { .. } => recorder.log(),
+        }
+    }
+}
+
+/// The solvers that examine candidates, and what the run wants of them.
+#[derive(Clone, Copy)]
+pub(crate) struct Examiner<'a> {
+    pub(crate) solvers: &'a dyn Examine,
+    pub(crate) learns: bool,
+    pub(crate) confirms: bool,
+    /// Whether it also completes the reports of its defects, as a triage does.
+    pub(crate) reports: bool,
+    pub(crate) suspects: Option<&'a dyn CheckSuspects>,
+    pub(crate) templates: Option<&'a dyn ScreenTemplates>,
+    pub(crate) pace: Pace,
+}
+
+/// When candidates are examined.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Pace {
+    BesideSearch,
+    /// The search waits. So what it learns, and when, depends on the evaluations alone.
+    BetweenGenerations,
+}
+
+/// Finds out whether a solver is wrong on the suspects that the run has recorded.
+pub(crate) trait CheckSuspects: Sync {
+    /// Checks one, and returns the CPU seconds that this took; `None` if none waits.
+    fn check_next(&self, among: Among, interrupt: &Interrupt) -> anyhow::Result<Option<f64>>;
+
+    /// CPU seconds of all the run's checks so far.
+    fn seconds_spent(&self) -> f64;
+}
+
+/// Runs the solvers on templates.
+pub(crate) trait ScreenTemplates: Sync {
+    /// `counted` are the functions whose counts have grown on earlier templates.
+    fn screen_template(
+        &self,
+        template: &Template,
+        counted: &BTreeSet<u32>,
+        meter: &Meter,
+        interrupt: &Interrupt,
+    ) -> Result<Screening, store::Error>;
+}
+
+/// The unchecked suspects that a check may take.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Among {
+    All,
+    /// Those without a probable cause.
+    Urgent,
+}
+
+/// A way to compare two traces: symmetric, from 0 to 1.
+pub type CompareTraces<'a> = &'a (dyn Fn(&Trace, &Trace) -> f64 + Sync);
+
+/// What a run works with.
+#[derive(Clone, Copy)]
+pub(crate) struct Setup<'a> {
+    /// Everything that decides the run.
+    pub(crate) config: &'a RunConfig,
+    /// The parts that the calling program adds.
+    pub(crate) extensions: &'a Extensions,
+    /// What is bred stays within it.
+    pub(crate) fragment: &'a Fragment,
+    /// Makes fresh scripts.
+    pub(crate) fresh: &'a dyn Generator,
+    /// Makes the scripts of a schedule.
+    pub(crate) general: &'a General,
+    /// Makes what mutation adds to scripts.
+    pub(crate) grammar: &'a dyn Grammar,
+    /// The target's dialect, in which scripts are written for people.
+    pub(crate) dialect: Dialect,
+    /// The user's seeds, by file name, normalised and admitted.
+    pub(crate) seeds: &'a [(String, Script)],
+    /// Which line each slot of recorded counts is.
+    pub(crate) lines: &'a LineTable,
+    /// The target's machine code, if the run has block coverage.
+    pub(crate) code: Option<&'a CodeMap>,
+    /// Those with which the target runs; a replay has none.
+    pub(crate) breakpoints: Option<&'a Breakpoints>,
+    /// Where evaluations come from.
+    pub(crate) source: Source<'a>,
+    /// Eq. 3: [`trace::similarity`](msf_solvers::trace::similarity()), unless another way is to
+    /// be measured beside it.
+    pub(crate) similarity: CompareTraces<'a>,
+    /// Breeds and compares traces. The run has as many jobs as this has threads.
+    pub(crate) pool: &'a rayon::ThreadPool,
+    /// The user's wish to stop.
+    pub(crate) interrupt: &'a Interrupt,
+    /// Who watches.
+    pub(crate) monitor: &'a dyn Monitor,
+}
