@@ -2,15 +2,15 @@
 //! it.
 
 pub(crate) mod oracle; // what is slow or wrong, and its confirmation
-pub mod reduce; // a large script → a small one that keeps a property
-pub mod known; // patterns of known defects
-pub mod matrix; // the same scripts on many solvers
+pub(crate) mod reduce; // a large script → a small one that keeps a property
+pub(crate) mod known; // patterns of known defects
+pub(crate) mod matrix; // the same scripts on many solvers
 pub(crate) mod stability; // one script in many forms on one solver
 pub(crate) mod explain; // where a slow run's time goes, and how it grows
 pub(crate) mod growth; // templates on which the target's time grows too fast
 pub(crate) mod shape; // which scripts are equal up to names and literals
 pub(crate) mod reports; // the texts of reports, lists and issues
-pub mod hunt; // the search for wrong answers and crashes
+pub(crate) mod hunt; // the search for wrong answers and crashes
 pub(crate) mod store; // slow scripts → one defect per cause
 pub(crate) mod results; // what a path that a user names is, and what it holds
 pub(crate) mod compare; // what another version does to a user's queries

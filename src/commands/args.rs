@@ -35,7 +35,7 @@ const SCREENING: [&str; 6] = ["fuzz", "hunt", "compare", "reduce", "triage", "ex
 /// Find the inputs that make an SMT solver slow, or wrong.
 #[derive(Debug, Parser)]
 #[command(name = "mulstringfuzz", version, after_help = EXIT_CODES, propagate_version = true)]
-pub struct CommandLine {
+pub(crate) struct CommandLine {
     /// Log more to standard error (-v: each step; -vv: every solver run)
     #[arg(
         short,
@@ -60,7 +60,7 @@ pub struct CommandLine {
 
 impl CommandLine {
     /// Its definition.
-    pub fn command() -> Command {
+    pub(crate) fn command() -> Command {
         let executor = Arg::new(EXECUTOR)
             .long(EXECUTOR)
             .env(Choice::VARIABLE)
@@ -88,7 +88,7 @@ impl CommandLine {
     ///
     /// # Errors
     /// What to tell the user: a mistake, or the help that was asked for.
-    pub fn try_parse() -> Result<Self, clap::Error> {
+    pub(crate) fn try_parse() -> Result<Self, clap::Error> {
         let matches = Self::command().try_get_matches()?;
         let executor =
             |(_, verb): (&str, &ArgMatches)| verb.try_get_one(EXECUTOR).ok().flatten().copied();
@@ -100,7 +100,7 @@ impl CommandLine {
     ///
     /// # Errors
     /// Those of the subcommand.
-    pub fn run(
+    pub(crate) fn run(
         &self,
         interrupt: &Interrupt,
         output: &mut StandardOutput,

@@ -16,7 +16,7 @@ use parking_lot::Mutex;
 
 use crate::fuzzing::record::format::GenerationRow;
 use crate::fuzzing::run::{Doing, Monitor, Progress, Usage};
-pub use hunting::HuntStatus;
+pub(crate) use hunting::HuntStatus;
 use msf_solvers::evaluate::evaluation::Evaluated;
 use msf_support::stderr::{say, tells_progress};
 use panel::plain_line;
@@ -29,18 +29,18 @@ const LONGEST_SILENCE: Duration = Duration::from_mins(1);
 const LINE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Whether standard error, where progress is shown, is a terminal.
-pub fn is_terminal() -> bool {
+pub(crate) fn is_terminal() -> bool {
     std::io::stderr().is_terminal()
 }
 
 /// Columns of the terminal on standard output; 80 without one.
-pub fn columns() -> usize {
+pub(crate) fn columns() -> usize {
     console::Term::stdout().size_checked().map_or(80, |(_, columns)| usize::from(columns))
 }
 
 /// Shows a run.
 #[derive(Debug)]
-pub struct Console {
+pub(crate) struct Console {
     view: View,
     standing: Shared,
     /// When the last plain line was written.
@@ -59,7 +59,7 @@ enum View {
 
 impl Console {
     /// A console for so many jobs; silent if nobody wants to see progress.
-    pub fn new(jobs: usize) -> Self {
+    pub(crate) fn new(jobs: usize) -> Self {
         let standing = Shared::default();
         standing.lock().evaluating = vec![false; msf_support::threads::bounded(jobs)];
         let view = if !tells_progress() {
@@ -73,17 +73,17 @@ impl Console {
     }
 
     /// A console that shows nothing but warnings.
-    pub fn silent() -> Self {
+    pub(crate) fn silent() -> Self {
         Console { view: View::Silent, standing: Shared::default(), last_line: Mutex::new(None) }
     }
 
     /// Which run or hunt it is that the status is about.
-    pub fn title(&self, title: &str) {
+    pub(crate) fn title(&self, title: &str) {
         title.clone_into(&mut self.standing.lock().title);
     }
 
     /// A message for the user that stays on the screen.
-    pub fn say(&self, message: &str) {
+    pub(crate) fn say(&self, message: &str) {
         match &self.view {
             View::Live(screen) => screen.say(message),
             View::Lines => say!("{message}"),
@@ -92,7 +92,7 @@ impl Console {
     }
 
     /// A warning for the user, which also those see who want no progress.
-    pub fn warn(&self, message: &str) {
+    pub(crate) fn warn(&self, message: &str) {
         match &self.view {
             View::Live(screen) => screen.say(message),
             View::Lines | View::Silent => say!("{message}"),
@@ -100,14 +100,14 @@ impl Console {
     }
 
     /// Shows where something long stands: on a terminal in place, elsewhere as a line now and then.
-    pub fn status(&self, line: &str) {
+    pub(crate) fn status(&self, line: &str) {
         line.clone_into(&mut self.standing.lock().text);
         self.plain_line(LONGEST_SILENCE, || line.to_owned());
     }
 
     /// Shows how a hunt stands, after this change: on a terminal in place, elsewhere as a line of
     /// the log now and then, which is for who wants to know what is done.
-    pub fn hunt(&self, change: impl FnOnce(&mut HuntStatus)) {
+    pub(crate) fn hunt(&self, change: impl FnOnce(&mut HuntStatus)) {
         let line = {
             let mut standing = self.standing.lock();
             let (status, at) =
@@ -126,7 +126,7 @@ impl Console {
     }
 
     /// Takes the live status off the screen.
-    pub fn close(&self) {
+    pub(crate) fn close(&self) {
         if let View::Live(screen) = &self.view {
             screen.close();
         }

@@ -11,7 +11,7 @@ use msf_support::storage::RecordError;
 
 /// How a verb ended without an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
+pub(crate) enum Status {
     /// It did what it was asked: exit code 0.
     Done,
     /// Defects were found, and the caller asked to be told by exit code 1.
@@ -22,7 +22,7 @@ pub enum Status {
 
 impl Status {
     /// The exit code.
-    pub fn code(self) -> u8 {
+    pub(crate) fn code(self) -> u8 {
         match self {
             Status::Done => 0,
             Status::DefectsFound => 1,
@@ -41,7 +41,7 @@ const NOT_WRITTEN: u8 = 4;
 const INTERNAL_ERROR: u8 = 101;
 
 /// The exit code for an error: of the first cause in its chain that has a code of its own.
-pub fn code(error: &anyhow::Error) -> u8 {
+pub(crate) fn code(error: &anyhow::Error) -> u8 {
     error.chain().find_map(code_of_cause).unwrap_or(BAD_INPUT)
 }
 

@@ -2,7 +2,7 @@
 //! and until when.
 
 mod judged;
-pub mod releases;
+pub(crate) mod releases;
 mod row;
 mod table;
 
@@ -30,7 +30,7 @@ use row::Run;
 /// What makes a solver bad on a script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Measure {
+pub(crate) enum Measure {
     /// That it comes to no answer, in time or at all.
     Time,
     /// That its answer or its model is wrong, or that it crashes.
@@ -40,7 +40,7 @@ pub enum Measure {
 /// What one solver makes of one script.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// `sat` or `unsat` within the limit.
     Answers,
     /// `sat` or `unsat`, but the answer or the model is wrong. Only where answers are judged.
@@ -71,7 +71,7 @@ impl Verdict {
 
     /// Whether the script shows a defect; `None` if that cannot be said. A solver that comes to
     /// no answer may still be one that would give a wrong one.
-    pub fn is_bad(self, measure: Measure) -> Option<bool> {
+    pub(crate) fn is_bad(self, measure: Measure) -> Option<bool> {
         match (self, measure) {
             (Verdict::Answers, _) => Some(false),
             (Verdict::Wrong | Verdict::Fails, _)
@@ -82,14 +82,14 @@ impl Verdict {
 }
 
 /// The result of a run on which this program itself failed.
-pub const INTERNAL_ERROR: &str = "internal-error";
+pub(crate) const INTERNAL_ERROR: &str = "internal-error";
 
 /// The result of a script that has no query, if all its commands end.
 const DONE: &str = "done";
 
 /// One run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Cell {
+pub(crate) struct Cell {
     /// The answer's name, as in `evaluations.csv`; [`INTERNAL_ERROR`] if this program itself
     /// failed.
     #[serde(deserialize_with = "msf_smt::smtlib::symbol::interned")]
@@ -141,14 +141,14 @@ impl Cell {
     }
 
     /// Whether this program itself failed.
-    pub fn is_internal_error(&self) -> bool {
+    pub(crate) fn is_internal_error(&self) -> bool {
         self.result == INTERNAL_ERROR
     }
 }
 
 /// One script on all solvers.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Row {
+pub(crate) struct Row {
     /// The script's name.
     #[serde(rename = "instance")]
     pub name: String,
@@ -170,7 +170,7 @@ pub struct Row {
 
 /// A script that is to be run.
 #[derive(Clone, Debug)]
-pub struct Subject {
+pub(crate) struct Subject {
     /// Its name.
     pub name: String,
     /// The script.
@@ -181,7 +181,7 @@ pub struct Subject {
 
 /// Scripts against solvers.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Matrix {
+pub(crate) struct Matrix {
     /// What makes a solver bad on a script.
     pub measure: Measure,
     /// The solvers' names, in the order of the columns: from old to new, if they are versions of
@@ -209,7 +209,7 @@ fn is_zero(count: &usize) -> bool {
 
 /// A script that cannot be run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct LeftOut {
+pub(crate) struct LeftOut {
     /// The script's name.
     #[serde(rename = "instance")]
     pub name: String,
@@ -221,7 +221,7 @@ impl Matrix {
     /// Runs every solver on every script, as many at once as `pool` has threads. That a solver
     /// cannot be run on one script is data too. After an interrupt only the scripts are there
     /// that all solvers were run on.
-    pub fn of(
+    pub(crate) fn of(
         subjects: &[Subject],
         provers: &[&dyn Prover],
         (measure, limit): (Measure, Duration),

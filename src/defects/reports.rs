@@ -4,7 +4,7 @@
 //! A [`DefectReport`] has all that is known of one defect. It is `report.json`, and [`markdown`]
 //! makes `report.md` of it.
 
-pub mod benchexec;
+pub(crate) mod benchexec;
 pub(crate) mod candidate;
 mod cause;
 mod defect;
@@ -12,7 +12,7 @@ mod diagnosis;
 pub(crate) mod dropped;
 pub(crate) mod evidence;
 pub(crate) mod expenses;
-pub mod explanation;
+pub(crate) mod explanation;
 pub(crate) mod growth;
 pub(crate) mod issue;
 pub(crate) mod list;
@@ -20,17 +20,17 @@ pub(crate) mod markdown;
 pub(crate) mod names;
 pub(crate) mod rank;
 mod related;
-pub mod severity;
+pub(crate) mod severity;
 mod symptom;
 mod unreduced;
 
-pub use candidate::{DefectRecord, DefectState};
+pub(crate) use candidate::{DefectRecord, DefectState};
 pub(crate) use cause::{CauseReport, Certainty, Culprit, Joined, Novelty, Onset};
 pub(crate) use defect::{DefectReport, Evidence, Example};
-pub use defect::{Member, PatternReport};
+pub(crate) use defect::{Member, PatternReport};
 pub(crate) use diagnosis::{Diagnosis, Robustness};
 pub(crate) use dropped::{Dropped, Reason};
-pub use list::{Conditions, Stopped};
+pub(crate) use list::{Conditions, Stopped};
 pub(crate) use list::{Finding, List, Target};
 pub(crate) use rank::Doubt;
 pub(crate) use unreduced::UnreducedCause;

@@ -6,7 +6,7 @@ use msf_smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 
 /// The shape of a script: equal for scripts that are the same up to names, literals, widths of
 /// bit-vectors and other indices, the logic, and on which side of an equation its literal stands.
-pub fn shape(script: &Script) -> u128 {
+pub(crate) fn shape(script: &Script) -> u128 {
     let mut script = without_numbers(script);
     for index in 0..script.commands.len() {
         if let Command::Assert(root) = script.commands[index] {

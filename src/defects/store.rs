@@ -59,7 +59,9 @@ pub(crate) use event::{
     Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Origin, Reduced,
     Setting, Stored,
 };
-pub(crate) use examine::{Depth, Error, Examine, Runs, Work};
+pub(crate) use examine::{Error, Examine};
+#[cfg(test)]
+pub(crate) use examine::{Runs, Work};
 pub(crate) use operators::Operators;
 pub(crate) use plan::{Goal, Plan, Searched};
 pub(crate) use probes::{MOST_PROBES, PROBE, Prober, Probing, Settled};

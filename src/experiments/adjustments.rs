@@ -9,7 +9,7 @@ use super::Plan;
 
 /// What is to be otherwise than the specification and the scale say.
 #[derive(Clone, Debug, Default)]
-pub struct Adjustments {
+pub(crate) struct Adjustments {
     /// The solver under test.
     pub target: Option<String>,
     /// The solver that its times are compared with.

@@ -11,7 +11,7 @@ use crate::fuzzing::search::Variant;
 /// The numbers that a paper prints for an arm; keys of searches are those of `summary.json`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct PaperRow {
+pub(crate) struct PaperRow {
     /// Lines of code covered by all scripts of a run.
     pub total_lines: Option<f64>,
     /// Lines of code covered by a script of the result set, on average.
@@ -43,7 +43,7 @@ pub struct PaperRow {
 /// What a paper says of the solvers that it asked what an arm asks.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Published {
+pub(crate) struct Published {
     /// Formulas that each was asked about.
     pub formulas: u64,
     /// The solvers, in the paper's order.
@@ -53,7 +53,7 @@ pub struct Published {
 /// What a paper says of a solver.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct PublishedSolver {
+pub(crate) struct PublishedSolver {
     /// Its name and version.
     pub name: String,
     /// Formulas on which it crashed.

@@ -12,7 +12,7 @@ pub(super) const COVERAGE: &str = "coverage";
 /// What the tables of an experiment show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Compute {
+pub(crate) enum Compute {
     /// The columns of the paper's Table I, the paper's own beside them.
     Results,
     /// Every arm against the baseline: Mann-Whitney U and Vargha-Delaney A12.

@@ -19,13 +19,13 @@ const RESULT: &str = "coverage.json";
 
 /// A run's folder.
 #[derive(Clone, Debug)]
-pub struct CoverageRun {
+pub(crate) struct CoverageRun {
     root: PathBuf,
 }
 
 /// How far a run is.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Progress {
+pub(crate) struct Progress {
     /// Which seeds there were to draw from, as a fingerprint of the scripts.
     pub seeds: String,
     /// Seeds that are done: they, or their mutants, were run.
@@ -46,7 +46,7 @@ pub struct Progress {
 
 /// What a run came to.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Measured {
+pub(crate) struct Measured {
     /// The solver.
     pub solver: String,
     /// What it covered.
@@ -58,15 +58,12 @@ pub struct Measured {
 
 impl CoverageRun {
     /// The run in `root`.
-    pub fn new(root: &Path) -> Self {
+    pub(crate) fn new(root: &Path) -> Self {
         CoverageRun { root: root.to_owned() }
     }
 
     /// How far it is, and what it covered so far; `None` if it has not begun.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`], [`RecordError::Damaged`].
-    pub fn checkpoint(&self) -> Result<Option<(Progress, Covered)>, RecordError> {
+    pub(crate) fn checkpoint(&self) -> Result<Option<(Progress, Covered)>, RecordError> {
         let path = self.root.join(COVERED);
         let Some((progress, set)) = Self::split(&path)? else { return Ok(None) };
         let covered = Covered::decode(&set).map_err(|error| RecordError::damaged(&path, error))?;
@@ -90,10 +87,7 @@ impl CoverageRun {
     }
 
     /// Keeps how far it is.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn keep(&self, progress: &Progress, covered: &Covered) -> Result<(), RecordError> {
+    pub(crate) fn keep(&self, progress: &Progress, covered: &Covered) -> Result<(), RecordError> {
         let path = self.root.join(COVERED);
         let line =
             serde_json::to_vec(progress).map_err(|error| RecordError::damaged(&path, error))?;
@@ -101,10 +95,7 @@ impl CoverageRun {
     }
 
     /// Records what it came to: it is finished then.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn finish(&self, measured: &Measured) -> Result<(), RecordError> {
+    pub(crate) fn finish(&self, measured: &Measured) -> Result<(), RecordError> {
         let path = self.root.join(RESULT);
         let json = serde_json::to_vec_pretty(measured)
             .map_err(|error| RecordError::damaged(&path, error))?;
@@ -112,18 +103,12 @@ impl CoverageRun {
     }
 
     /// What it came to; `None` if it is not finished.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`], [`RecordError::Damaged`].
-    pub fn measured(&self) -> Result<Option<Measured>, RecordError> {
+    pub(crate) fn measured(&self) -> Result<Option<Measured>, RecordError> {
         read_json(&self.root.join(RESULT))
     }
 
     /// How far it is. Seeds take the place of members of a result set.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`], [`RecordError::Damaged`].
-    pub fn state(&self) -> Result<TaskState, RecordError> {
+    pub(crate) fn state(&self) -> Result<TaskState, RecordError> {
         let mut state =
             TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::waiting() };
         let progress = match self.measured()? {

@@ -26,7 +26,7 @@ const DRAWING: u32 = u32::MAX;
 /// What is run; a key that is absent is left to the next source.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct CoverageSettings {
+pub(crate) struct CoverageSettings {
     /// The instrumented solver.
     pub solver: Option<SolverSpec>,
     /// CPU time of each of its runs.
@@ -50,7 +50,7 @@ impl CoverageSettings {
 
     /// These settings, and where they leave a key open, the other's.
     #[must_use]
-    pub fn or(self, other: Self) -> Self {
+    pub(crate) fn or(self, other: Self) -> Self {
         CoverageSettings {
             solver: self.solver.or(other.solver),
             limit: self.limit.or(other.limit),
@@ -64,14 +64,14 @@ impl CoverageSettings {
 
 /// What an experiment of coverage has besides its arms.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Coverages {
+pub(crate) struct Coverages {
     /// What all runs have in common.
     pub settings: CoverageSettings,
 }
 
 /// What is run, with all defaults.
 #[derive(Clone, Debug, PartialEq)]
-pub struct CoverageConfig {
+pub(crate) struct CoverageConfig {
     /// The instrumented solver.
     pub solver: SolverSpec,
     /// CPU time of each of its runs.
@@ -91,7 +91,7 @@ impl Coverages {
     ///
     /// # Errors
     /// [`ExperimentError::Coverage`] if a key is missing or out of range.
-    pub fn config(&self) -> Result<CoverageConfig, ExperimentError> {
+    pub(crate) fn config(&self) -> Result<CoverageConfig, ExperimentError> {
         let wrong = |reason: &str| ExperimentError::Coverage { reason: reason.to_owned() };
         let settings = self.settings.clone();
         let config = CoverageConfig {
@@ -155,7 +155,7 @@ impl Coverages {
 impl CoverageConfig {
     /// Which of so many seeds a repeat uses, ascending; `seed` is that of the repeat, so that all
     /// its arms use the same.
-    pub fn drawn(&self, seeds: usize, seed: u64) -> Vec<usize> {
+    pub(crate) fn drawn(&self, seeds: usize, seed: u64) -> Vec<usize> {
         let mut places: Vec<usize> = (0..seeds).collect();
         if let Some(sample) = self.sample.filter(|&sample| sample < seeds) {
             choose_front(&mut rng_for(seed, DRAWING, 0), &mut places, sample);

@@ -16,7 +16,7 @@ use msf_support::storage::{names, read_json, read_rows};
 /// When the confirmed defects of one run were found, in CPU seconds that the search was charged
 /// with.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Discovery {
+pub(crate) struct Discovery {
     /// When the first script of each was evaluated, in order.
     pub found: Vec<f64>,
     /// When the search was over.
@@ -51,10 +51,7 @@ impl Discovery {
     }
 
     /// Reads it from the directory of a run whose triage is over.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Record`].
-    pub fn read(root: &Path) -> Result<Self, ExperimentError> {
+    pub(crate) fn read(root: &Path) -> Result<Self, ExperimentError> {
         let rows: Vec<EvaluationRow> = read_rows(&root.join(names::EVALUATIONS))?;
         let (moments, end) = moments(&rows, &read_lessons(root)?);
         let mut script_ids = HashMap::new();
@@ -95,7 +92,7 @@ impl Discovery {
     }
 
     /// How many defects were found by then.
-    pub fn by(&self, seconds: f64) -> usize {
+    pub(crate) fn by(&self, seconds: f64) -> usize {
         self.found.partition_point(|moment| *moment <= seconds)
     }
 }

@@ -8,7 +8,7 @@ use msf_support::storage::RecordError;
 
 /// An experiment that cannot be read, run or tabulated.
 #[derive(Debug, thiserror::Error)]
-pub enum ExperimentError {
+pub(crate) enum ExperimentError {
     /// A file cannot be read.
     #[error("cannot read {path}: {source}")]
     Read {

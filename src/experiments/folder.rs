@@ -11,20 +11,20 @@ use msf_support::storage::file::is_unfinished;
 use msf_support::storage::{RecordError, RunDirectory, version, write_atomically};
 
 /// The names in an experiment's folder.
-pub mod names {
+pub(crate) mod names {
     /// The plan: everything that decides the runs.
-    pub const PLAN: &str = msf_support::storage::names::EXPERIMENT;
+    pub(crate) const PLAN: &str = msf_support::storage::names::EXPERIMENT;
     /// `ARM/NNN`, of hunts `ARM/DEFECT/NNN`, a run directory each.
-    pub const RUNS: &str = "runs";
+    pub(crate) const RUNS: &str = "runs";
     /// The tables as Markdown, CSV and LaTeX.
-    pub const TABLES: &str = "tables";
+    pub(crate) const TABLES: &str = "tables";
     /// Held while one of the other files is written.
-    pub const LOCK: &str = "lock";
+    pub(crate) const LOCK: &str = "lock";
 }
 
 /// An experiment's folder with its plan.
 #[derive(Clone, Debug)]
-pub struct ExperimentFolder {
+pub(crate) struct ExperimentFolder {
     root: PathBuf,
     pub(crate) plan: Plan,
 }
@@ -86,7 +86,7 @@ impl ExperimentFolder {
     }
 
     /// The folder.
-    pub fn root(&self) -> &Path {
+    pub(crate) fn root(&self) -> &Path {
         &self.root
     }
 
@@ -121,10 +121,7 @@ impl ExperimentFolder {
 
     /// Writes a file below the folder, as a whole. Several processes may do so at once: jobs, and
     /// users on several machines.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Record`].
-    pub fn write(&self, name: &Path, content: &[u8]) -> Result<PathBuf, ExperimentError> {
+    pub(crate) fn write(&self, name: &Path, content: &[u8]) -> Result<PathBuf, ExperimentError> {
         let path = self.root.join(name);
         if let Some(parent) = path.parent() {
             make(parent)?;

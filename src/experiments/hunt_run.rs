@@ -27,13 +27,13 @@ const REDISCOVERY: &str = "rediscovery.json";
 
 /// A run's folder.
 #[derive(Clone, Debug)]
-pub struct HuntRun {
+pub(crate) struct HuntRun {
     root: PathBuf,
 }
 
 /// What a reducer did with the script after the hunt.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct External {
+pub(crate) struct External {
     /// Whether it left a smaller script that still shows the defect.
     pub succeeded: bool,
     /// How it ended: its exit code, or the limit that ended it; of a strategy of ours, `fixpoint`
@@ -51,7 +51,7 @@ pub struct External {
 /// What the version in which a known defect is mended says of the scripts that show one of its
 /// kind.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Rediscovery {
+pub(crate) struct Rediscovery {
     /// The version.
     pub fixed: String,
     /// Scripts, one of each finding.
@@ -65,60 +65,48 @@ pub struct Rediscovery {
 
 impl HuntRun {
     /// The run in `root`.
-    pub fn new(root: &Path) -> Self {
+    pub(crate) fn new(root: &Path) -> Self {
         HuntRun { root: root.to_owned() }
     }
 
     /// The folder of the hunt.
-    pub fn hunt(&self) -> PathBuf {
+    pub(crate) fn hunt(&self) -> PathBuf {
         self.root.join(HUNT)
     }
 
     /// Whether there is a hunt that can go on.
-    pub fn is_begun(&self) -> bool {
+    pub(crate) fn is_begun(&self) -> bool {
         self.hunt().join(names::CONFIG).is_file()
     }
 
     /// The folder of the other reducer: its test, and its result as [`names::REDUCED`].
-    pub fn external(&self) -> PathBuf {
+    pub(crate) fn external(&self) -> PathBuf {
         self.root.join(EXTERNAL)
     }
 
     /// The record of what the other reducer did.
-    pub fn external_record(&self) -> PathBuf {
+    pub(crate) fn external_record(&self) -> PathBuf {
         self.root.join(EXTERNAL_RECORD)
     }
 
     /// What the hunt came to; `None` if it has not come to its end.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`], [`RecordError::Damaged`].
-    pub fn outcome(&self) -> Result<Option<Outcome>, RecordError> {
+    pub(crate) fn outcome(&self) -> Result<Option<Outcome>, RecordError> {
         let outcome: Option<Outcome> = read_json(&self.hunt().join(names::HUNT))?;
         Ok(outcome.filter(|outcome| outcome.complete))
     }
 
     /// What the other reducer did, if it did.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`], [`RecordError::Damaged`].
-    pub fn external_outcome(&self) -> Result<Option<External>, RecordError> {
+    pub(crate) fn external_outcome(&self) -> Result<Option<External>, RecordError> {
         read_json(&self.external_record())
     }
 
     /// What the version without the defect said, if it was asked.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`], [`RecordError::Damaged`].
-    pub fn rediscovery(&self) -> Result<Option<Rediscovery>, RecordError> {
+    pub(crate) fn rediscovery(&self) -> Result<Option<Rediscovery>, RecordError> {
         read_json(&self.root.join(REDISCOVERY))
     }
 
     /// Records what it said.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn keep_rediscovery(&self, rediscovery: &Rediscovery) -> Result<(), RecordError> {
+    pub(crate) fn keep_rediscovery(&self, rediscovery: &Rediscovery) -> Result<(), RecordError> {
         let path = self.root.join(REDISCOVERY);
         let json = serde_json::to_vec_pretty(rediscovery)
             .map_err(|error| RecordError::damaged(&path, error))?;
@@ -127,10 +115,11 @@ impl HuntRun {
 
     /// How far it is. A hunt that was stopped is begun again; `external` says whether its script
     /// then goes to another reducer.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`].
-    pub fn state(&self, external: bool, defect: Option<&Defect>) -> Result<TaskState, RecordError> {
+    pub(crate) fn state(
+        &self,
+        external: bool,
+        defect: Option<&Defect>,
+    ) -> Result<TaskState, RecordError> {
         let mut state =
             TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::waiting() };
         let Some(outcome) = self.outcome()? else {
@@ -165,10 +154,7 @@ impl HuntRun {
 
     /// The sizes of the script that shows `defect`, as it was found and as it came out; `None`
     /// for what is not there.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`].
-    pub fn sizes(
+    pub(crate) fn sizes(
         &self,
         defect: &Defect,
         external: bool,
@@ -198,10 +184,7 @@ impl HuntRun {
     /// What tells the bug class of the script that shows `defect`: of a crash its message, of a
     /// wrong answer the operators that the smallest form has, connectives aside. `None` if nothing
     /// was found.
-    ///
-    /// # Errors
-    /// [`RecordError::Read`], [`RecordError::Damaged`].
-    pub fn class(&self, defect: &Defect) -> Result<Option<String>, RecordError> {
+    pub(crate) fn class(&self, defect: &Defect) -> Result<Option<String>, RecordError> {
         let outcome = self.outcome()?;
         let Some(found) = outcome.as_ref().and_then(|outcome| outcome.first(defect.kind)) else {
             return Ok(None);

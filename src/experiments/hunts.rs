@@ -28,7 +28,7 @@ use msf_support::duration;
 /// A defect that all arms hunt for.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Defect {
+pub(crate) struct Defect {
     /// Its name, also of its folders: letters, digits, `-`, `_` and `.`.
     pub name: String,
     /// Scripts and folders of scripts, searched through; none where formulas are fresh.
@@ -55,7 +55,7 @@ pub struct Defect {
 impl Defect {
     /// Who is asked about the scripts of a hunt. Nothing is known of a fresh formula but what
     /// another solver says; one is enough, and takes least time.
-    pub fn asked(&self, strategy: StrategyName) -> Vec<SolverSpec> {
+    pub(crate) fn asked(&self, strategy: StrategyName) -> Vec<SolverSpec> {
         let judge = self.trusted.first().filter(|_| strategy == StrategyName::Fuzzsmt);
         std::iter::once(&self.solver).chain(judge).cloned().collect()
     }
@@ -91,7 +91,7 @@ impl Defect {
 /// How a run hunts; a key that is absent is left to the next source.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct HuntSettings {
+pub(crate) struct HuntSettings {
     /// What is made of the seeds.
     pub strategy: Option<StrategyName>,
     /// Of fresh formulas: the solvers that are all asked about each, and compared.
@@ -168,7 +168,7 @@ impl HuntSettings {
 
     /// These settings, and where they leave a key open, the other's.
     #[must_use]
-    pub fn or(self, other: Self) -> Self {
+    pub(crate) fn or(self, other: Self) -> Self {
         HuntSettings {
             strategy: self.strategy.or(other.strategy),
             solvers: self.solvers.or(other.solvers),
@@ -191,7 +191,7 @@ impl HuntSettings {
 /// Bounds of STORM, every pair of them an arm: `depth-4-assertions-16`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Grid {
+pub(crate) struct Grid {
     /// Bounds of the depth.
     pub depth: Vec<u32>,
     /// Bounds of the assertions.
@@ -218,7 +218,7 @@ impl Grid {
 
 /// What an experiment of hunts has besides its arms.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Hunts {
+pub(crate) struct Hunts {
     /// What all runs have in common.
     pub settings: HuntSettings,
     /// What is hunted; nothing where solvers are compared on fresh formulas, to the end.
@@ -227,7 +227,7 @@ pub struct Hunts {
 
 /// How one run hunts, with all defaults.
 #[derive(Clone, Debug)]
-pub struct HuntConfig {
+pub(crate) struct HuntConfig {
     /// What is made of the seeds.
     pub strategy: StrategyName,
     /// The solvers that are compared, of fresh formulas.
@@ -256,7 +256,7 @@ pub struct HuntConfig {
 
 /// What makes a script small after the hunt, judged by a test that knows no assignment.
 #[derive(Clone, Debug, PartialEq)]
-pub enum ReducerChoice {
+pub(crate) enum ReducerChoice {
     /// A strategy of ours.
     Strategy(Strategy),
     /// A reducer of somebody else: its program and arguments.

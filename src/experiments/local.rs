@@ -16,7 +16,7 @@ use msf_support::storage::RunDirectory;
 
 /// What runs a task.
 #[derive(Clone, Debug)]
-pub struct Worker {
+pub(crate) struct Worker {
     /// This program.
     pub program: PathBuf,
     /// Arguments of `experiment task`, besides the experiment and the task.
@@ -39,7 +39,7 @@ impl Worker {
 
 /// How tasks are run.
 #[derive(Clone, Debug)]
-pub struct Local {
+pub(crate) struct Local {
     /// What runs a task.
     pub worker: Worker,
     /// Tasks at once, each on one core.
@@ -49,7 +49,7 @@ pub struct Local {
 /// A task whose process failed. What it recorded is safe, and the next `experiment run` goes on
 /// from there.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Failure {
+pub(crate) struct Failure {
     /// Arm and repeat.
     pub task: String,
     /// The last line that it printed on standard error, or how it ended.

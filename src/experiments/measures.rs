@@ -13,7 +13,7 @@ use msf_support::storage::{RecordError, names, read_rows};
 
 /// What one run came to. Means are over the result set.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct RunMeasures {
+pub(crate) struct RunMeasures {
     /// Lines of the target that any script of the run ran (the paper's `Tot_lines`); none without
     /// an instrumented target.
     pub total_lines: Option<f64>,
@@ -54,10 +54,7 @@ pub struct RunMeasures {
 
 impl RunMeasures {
     /// Reads them from a run directory whose run and measurement are finished.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Record`].
-    pub fn read(root: &Path) -> Result<Self, ExperimentError> {
+    pub(crate) fn read(root: &Path) -> Result<Self, ExperimentError> {
         let summary = read_summary(root)?
             .ok_or(RecordError::NotARun { path: root.to_owned(), missing: names::SUMMARY })?;
         let results: Vec<ResultRow> = read_rows(&root.join(names::RESULT_SET))?;
@@ -69,12 +66,12 @@ impl RunMeasures {
     }
 
     /// Distinct defects that the triage confirmed.
-    pub fn distinct(&self) -> f64 {
+    pub(crate) fn distinct(&self) -> f64 {
         self.triaged.map_or(0.0, |triaged| triaged.distinct as f64)
     }
 
     /// CPU seconds of solvers that search and triage were charged with.
-    pub fn all_seconds(&self) -> f64 {
+    pub(crate) fn all_seconds(&self) -> f64 {
         self.charged_seconds + self.triaged.map_or(0.0, |triaged| triaged.solver_seconds)
     }
 

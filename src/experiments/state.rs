@@ -11,7 +11,7 @@ use msf_support::storage::{RunDirectory, names, read_last_row, read_rows};
 
 /// What is done of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// Nothing yet.
     Waiting,
     /// The search, or the hunt, is not over.
@@ -27,7 +27,7 @@ pub enum Phase {
 
 impl Phase {
     /// The word for it.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Phase::Waiting => "waiting",
             Phase::Searching => "searching",
@@ -40,7 +40,7 @@ impl Phase {
 
 /// How far a run is.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct TaskState {
+pub(crate) struct TaskState {
     /// What is done.
     pub phase: Phase,
     /// Whether a process works in its directory now.
@@ -77,7 +77,7 @@ impl TaskState {
     ///
     /// # Errors
     /// [`ExperimentError::Record`] if what is there cannot be read.
-    pub fn of(
+    pub(crate) fn of(
         root: &Path,
         measure_limit: Duration,
         triages: bool,
@@ -126,7 +126,7 @@ impl TaskState {
     /// The part that is done, from 0 to 1, of a search, a measurement and a triage that take so
     /// many CPU seconds. A search whose length is not known counts as one that takes as long as the
     /// measurement, and as nothing until it is over; a triage counts as nothing until it is over.
-    pub fn fraction(
+    pub(crate) fn fraction(
         &self,
         search_seconds: Option<f64>,
         measurement_seconds: f64,

@@ -15,7 +15,7 @@ use msf_support::storage::{names, read_json};
 /// What a triage may spend; a key that is absent is left to the next source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct TriageSettings {
+pub(crate) struct TriageSettings {
     /// CPU time of solvers for search and triage together: what the search was not charged with is
     /// the triage's.
     #[serde(with = "duration::optional", default, skip_serializing_if = "Option::is_none")]
@@ -32,7 +32,7 @@ impl TriageSettings {
     /// These settings, and where they leave a key open, the other's; `total` and `budget` are one
     /// key.
     #[must_use]
-    pub fn or(self, other: Self) -> Self {
+    pub(crate) fn or(self, other: Self) -> Self {
         let spends = if self.total.or(self.budget).is_some() { self } else { other };
         TriageSettings {
             total: spends.total,
@@ -42,12 +42,12 @@ impl TriageSettings {
     }
 
     /// Whether there is a triage at all.
-    pub fn is_wanted(&self) -> bool {
+    pub(crate) fn is_wanted(&self) -> bool {
         self.total.or(self.budget).is_some()
     }
 
     /// What a triage may spend after a search that was charged with so many CPU seconds.
-    pub fn allowance(&self, charged_seconds: f64) -> Duration {
+    pub(crate) fn allowance(&self, charged_seconds: f64) -> Duration {
         let rest = |total: Duration| {
             let charged =
                 Duration::try_from_secs_f64(charged_seconds.max(0.0)).unwrap_or(Duration::MAX);
@@ -83,7 +83,7 @@ impl TriageSettings {
 
 /// What a triage came to: `triaged.json` in the run directory, written when it is over.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Triaged {
+pub(crate) struct Triaged {
     /// Candidates of the run.
     #[serde(rename = "instances")]
     pub scripts: usize,
@@ -119,10 +119,7 @@ impl Triaged {
     }
 
     /// What the triage of the run in `root` came to; none if it is not over.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Record`].
-    pub fn read(root: &Path) -> Result<Option<Self>, ExperimentError> {
+    pub(crate) fn read(root: &Path) -> Result<Option<Self>, ExperimentError> {
         Ok(read_json(&root.join(names::TRIAGED))?)
     }
 }

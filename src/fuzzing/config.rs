@@ -15,12 +15,12 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::ensure;
-pub use error::ConfigError;
-pub use options::absolute;
+pub(crate) use error::ConfigError;
+pub(crate) use options::absolute;
 pub(crate) use options::{RunOptions, SMALL};
 pub(crate) use screening::Screening;
 pub(crate) use tables::Added;
-pub use tables::{
+pub(crate) use tables::{
     Confirm, ConfirmSettings, CoverageMode, CoverageSettings, Mutators, ObserveSettings, Rescore,
     Resolved, Stop, TraceSettings,
 };

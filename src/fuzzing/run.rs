@@ -53,21 +53,18 @@ mod selection;
 mod result;
 
 pub(crate) use clock::Clock;
-pub use clock::own_cpu_seconds;
-pub use error::FuzzRunError;
+pub(crate) use clock::own_cpu_seconds;
+pub(crate) use error::FuzzRunError;
 pub(crate) use extensions::Extensions;
 pub use feedback::{Feedback, Sample};
 pub(crate) use generators::{Generators, fragment_of};
-pub use monitor::{Doing, Monitor, Progress};
-pub use result::Report;
+pub(crate) use monitor::{Doing, Monitor, Progress};
+pub(crate) use result::Report;
 pub(crate) use running::FuzzRun;
-pub use setup::CompareTraces;
 pub(crate) use setup::{Among, CheckSuspects, Examiner, Pace, ScreenTemplates, Setup, Source};
-pub(crate) use state::State;
-pub use statistics::hypervolume_of;
-pub use stopping::StopReason;
+pub(crate) use stopping::StopReason;
 pub(crate) use templates::Templates;
-pub use usage::Usage;
+pub(crate) use usage::Usage;
 
 use crate::defects::store::Store;
 use crate::fuzzing::record::ScriptLog;

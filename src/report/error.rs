@@ -9,7 +9,7 @@ use msf_support::storage::RecordError;
 
 /// A report that cannot be made.
 #[derive(Debug, thiserror::Error)]
-pub enum ReportError {
+pub(crate) enum ReportError {
     /// A folder holds neither a run nor an experiment.
     #[error(
         "{path} is neither a run directory (with config.toml and evaluations.csv) nor an \

@@ -5,18 +5,18 @@ mod defects;
 mod error;
 mod escape;
 pub(crate) mod junit;
-pub mod figure;
+pub(crate) mod figure;
 mod page;
 mod plots;
 mod releases;
-pub mod series;
-pub mod study;
+pub(crate) mod series;
+pub(crate) mod study;
 
 use std::path::{Path, PathBuf};
 
 use rayon::prelude::*;
 
-pub use error::ReportError;
+pub(crate) use error::ReportError;
 
 use crate::defects::compare::Compared;
 use crate::defects::explain::Growth;
@@ -31,7 +31,7 @@ use study::Study;
 
 /// What was written, and about what.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Written {
+pub(crate) struct Written {
     /// The page.
     pub page: PathBuf,
     /// The folder of the plots.
@@ -54,7 +54,7 @@ pub struct Written {
 /// # Errors
 /// [`ReportError`] if a folder is neither a run nor an experiment, a file in it is damaged, or the
 /// report cannot be written.
-pub fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportError> {
+pub(crate) fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportError> {
     let study = Study::read(folders)?;
     let plots = Plots::of(&study);
     let folder = out.join(PLOTS);
@@ -87,7 +87,7 @@ pub fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportError> {
 ///
 /// # Errors
 /// [`ReportError`] if it cannot be drawn or written.
-pub fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportError> {
+pub(crate) fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportError> {
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
     write_figure(&plots::heat_map::heat_map(matrix), out)?;
     write_figure(&plots::releases::figure(matrix), out)
@@ -108,7 +108,7 @@ pub(crate) fn write_comparison(compared: &Compared, out: &Path) -> Result<(), Re
 }
 
 /// The plot of a defect's growth: CPU time against size, target and reference.
-pub fn growth_figure(growth: &Growth) -> Figure {
+pub(crate) fn growth_figure(growth: &Growth) -> Figure {
     plots::growth::figure(growth)
 }
 
@@ -117,7 +117,7 @@ pub fn growth_figure(growth: &Growth) -> Figure {
 ///
 /// # Errors
 /// [`ReportError::Record`] if a file cannot be written.
-pub fn write_growth(growth: &Growth, out: &Path) -> Result<(), ReportError> {
+pub(crate) fn write_growth(growth: &Growth, out: &Path) -> Result<(), ReportError> {
     write_growth_figure(&growth_figure(growth), out)
 }
 

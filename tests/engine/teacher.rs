@@ -35,7 +35,7 @@ impl Teacher {
 
         let script = entry.script();
         assert!(
-            told.iter().chain(work.learned).all(|pattern| !pattern.occurs(script)),
+            told.iter().all(|pattern| !pattern.occurs(script)),
             "what is known is out of the way"
         );
 

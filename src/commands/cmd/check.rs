@@ -25,7 +25,7 @@ Examples:
 /// file, line and column.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// Scripts, or folders of scripts, searched recursively; - is standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
@@ -79,7 +79,7 @@ struct Error {
 /// # Errors
 /// A file that cannot be read, or that any script has an error; the errors themselves are on
 /// standard error by then.
-pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
+pub(crate) fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     load_theories(&args.theory)?;
     let mut checked = Vec::with_capacity(args.files.len());
     for path in &args.files {

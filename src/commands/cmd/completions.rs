@@ -16,7 +16,7 @@ Examples:
 /// ~/.local/share/bash-completion/completions.
 #[derive(Clone, Copy, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The shell
     #[arg(value_name = "SHELL")]
     shell: Shell,
@@ -26,7 +26,7 @@ pub struct Args {
 ///
 /// # Errors
 /// When `output` cannot be written to.
-pub fn run(args: &Args, command: &Command, output: &mut dyn Write) -> anyhow::Result<()> {
+pub(crate) fn run(args: &Args, command: &Command, output: &mut dyn Write) -> anyhow::Result<()> {
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut command.clone(), command.get_name(), &mut script);
     output.write_all(&script).context("cannot write the completions")

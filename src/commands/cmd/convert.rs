@@ -22,7 +22,7 @@ Examples:
 /// translated; unknown constructs are copied unchanged.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// A script, or a folder of scripts; - is standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
@@ -45,7 +45,7 @@ pub struct Args {
 /// # Errors
 /// A file that cannot be read or written, text that is no SMT-LIB, or what the dialect cannot
 /// spell.
-pub fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
+pub(crate) fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     load_theories(&args.theory)?;
     for_each_script(&args.file, args.out.as_deref(), |file, out| convert(args, file, out, output))?;
     close_scripts(args.out.as_deref());

@@ -16,7 +16,7 @@ Examples:
 /// open), or unknown.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The script; - is standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
@@ -56,7 +56,7 @@ impl Args {
 ///
 /// # Errors
 /// A file that cannot be read, or that is no script or no model.
-pub fn run(args: &Args, verbose: u8, out: &mut dyn Write) -> anyhow::Result<()> {
+pub(crate) fn run(args: &Args, verbose: u8, out: &mut dyn Write) -> anyhow::Result<()> {
     let report = if args.search {
         job::search(&args.file, &args.theory)?
     } else {

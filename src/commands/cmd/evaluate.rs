@@ -29,7 +29,7 @@ Examples:
 /// measured time. After Ctrl-C, the results of the finished scripts are printed.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct EvaluateArgs {
+pub(crate) struct EvaluateArgs {
     /// Scripts, or folders of scripts, searched recursively; - is standard input
     #[arg(value_name = "FILE", required = true)]
     pub files: Vec<PathBuf>,
@@ -117,7 +117,7 @@ impl EvaluateArgs {
 /// # Errors
 /// When some file is not a sound script (at the end), a solver is missing, or the user interrupts
 /// (after what is finished is printed).
-pub fn run(
+pub(crate) fn run(
     args: &EvaluateArgs,
     interrupt: &Interrupt,
     output: &mut dyn Write,

@@ -30,7 +30,7 @@ Examples:
 /// Compare search variants and reproduce the papers' tables.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct ExperimentArgs {
+pub(crate) struct ExperimentArgs {
     /// What to do.
     #[command(subcommand)]
     pub action: Action,
@@ -38,7 +38,7 @@ pub struct ExperimentArgs {
 
 /// What to do with an experiment.
 #[derive(Clone, Debug, clap::Subcommand)]
-pub enum Action {
+pub(crate) enum Action {
     /// Run an experiment, or resume an interrupted one
     #[command(after_help = EXAMPLES)]
     Run(Box<run::RunArgs>),
@@ -63,7 +63,7 @@ const DEFAULT_SCALE: &str = "workstation";
 
 /// Which experiment is meant.
 #[derive(Clone, Debug, clap::Args)]
-pub struct Which {
+pub(crate) struct Which {
     /// A built-in experiment, a specification file, or an experiment's folder.
     #[arg(value_name = "SPEC", help = spec_help())]
     pub spec: Option<PathBuf>,
@@ -191,7 +191,7 @@ fn latest(is_meant: impl Fn(&ExperimentFolder) -> bool) -> Option<PathBuf> {
 ///
 /// # Errors
 /// Bad input, a missing solver, results that cannot be written.
-pub fn run(
+pub(crate) fn run(
     args: &ExperimentArgs,
     interrupt: &Interrupt,
     output: &mut dyn Write,

@@ -25,7 +25,7 @@ Examples:
 /// it grows with the lengths of strings, with integers, and with more assertions or arguments.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct ExplainArgs {
+pub(crate) struct ExplainArgs {
     /// The script that is slow for the target
     #[arg(value_name = "FILE")]
     pub file: PathBuf,
@@ -122,7 +122,7 @@ impl ExplainArgs {
 /// # Errors
 /// When a file is not a sound script or the target does not take it, a solver is missing, a result
 /// cannot be written, or the user interrupts.
-pub fn run(
+pub(crate) fn run(
     args: &ExplainArgs,
     interrupt: &Interrupt,
     output: &mut dyn Write,

@@ -31,7 +31,7 @@ Examples:
     subcommand_value_name = "KIND",
     subcommand_help_heading = "Kinds"
 )]
-pub struct Args {
+pub(crate) struct Args {
     #[command(subcommand)]
     kind: ScriptKind,
     #[command(flatten)]
@@ -147,7 +147,7 @@ impl StringsArgs {
 /// An unknown kind, parameters that do not fit together, a folder that is not empty (all the user's
 /// fault), or scripts that cannot be written
 /// ([`OutputError`](crate::commands::job::destination::OutputError) inside).
-pub fn run(args: &Args) -> anyhow::Result<()> {
+pub(crate) fn run(args: &Args) -> anyhow::Result<()> {
     write_all(args)?;
     close_scripts(args.batch.batch().out.as_deref());
     Ok(())

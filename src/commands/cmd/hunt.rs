@@ -11,7 +11,6 @@ use super::closing::{offer, see};
 use crate::commands::exit::Status;
 use crate::commands::job::hunt::{self as job, HuntRequest};
 use crate::defects::hunt::choices::{Minimise, StrategyName};
-pub use crate::defects::hunt::parameters::StormParameters as StormArgs;
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
 use crate::defects::oracle::correctness::FindingKind;
 use msf_solvers::solver::process::Interrupt;
@@ -46,7 +45,7 @@ const OUTPUT: &str = "Output";
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
-pub struct HuntArgs {
+pub(crate) struct HuntArgs {
     /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3 like=NAME";
     /// may be repeated
     #[arg(
@@ -247,7 +246,7 @@ impl HuntArgs {
 /// # Errors
 /// No seeds, a solver that cannot be got, solvers that refuse all scripts, or a result that cannot
 /// be written. An interrupt is none: what was found stands.
-pub fn run(
+pub(crate) fn run(
     args: &HuntArgs,
     interrupt: &Interrupt,
     output: &mut dyn Write,

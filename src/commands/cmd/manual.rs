@@ -21,7 +21,7 @@ Examples:
 /// shows one.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct Args {
+pub(crate) struct Args {
     /// The output folder, such as ~/.local/share/man/man1; it is created if needed
     #[arg(value_name = "FOLDER")]
     folder: PathBuf,
@@ -31,7 +31,7 @@ pub struct Args {
 ///
 /// # Errors
 /// [`NotWritten`] for the folder, or when `output` cannot be written to.
-pub fn run(args: &Args, command: &Command, output: &mut dyn Write) -> anyhow::Result<()> {
+pub(crate) fn run(args: &Args, command: &Command, output: &mut dyn Write) -> anyhow::Result<()> {
     let Args { folder } = args;
     let written =
         fs::create_dir_all(folder).and_then(|()| clap_mangen::generate_to(command.clone(), folder));

@@ -33,7 +33,7 @@ Examples:
 /// Missing solvers are installed first.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct MatrixArgs {
+pub(crate) struct MatrixArgs {
     /// Scripts, folders of scripts, run directories or hunts (their defects, reduced if possible)
     #[arg(value_name = "DEFECT", required = true)]
     pub defects: Vec<PathBuf>,
@@ -140,7 +140,7 @@ impl MatrixArgs {
 /// # Errors
 /// No script that can be read, a solver that is named twice or cannot be got, or a result that
 /// cannot be written.
-pub fn run(
+pub(crate) fn run(
     args: &MatrixArgs,
     interrupt: &Interrupt,
     output: &mut dyn Write,

@@ -1,29 +1,29 @@
 //! The verbs of the command line: one file each, with its arguments and a short `run`.
 
 mod batch;
-pub mod check;
+pub(crate) mod check;
 mod closing;
 pub(crate) mod compare;
-pub mod completions;
-pub mod convert;
-pub mod eval;
-pub mod evaluate;
-pub mod experiment;
-pub mod explain;
+pub(crate) mod completions;
+pub(crate) mod convert;
+pub(crate) mod eval;
+pub(crate) mod evaluate;
+pub(crate) mod experiment;
+pub(crate) mod explain;
 pub(crate) mod fuzz;
-pub mod generate;
-pub mod hunt;
-pub mod manual;
-pub mod matrix;
-pub mod mutate;
-pub mod output;
+pub(crate) mod generate;
+pub(crate) mod hunt;
+pub(crate) mod manual;
+pub(crate) mod matrix;
+pub(crate) mod mutate;
+pub(crate) mod output;
 pub(crate) mod reduce;
-pub mod report;
-pub mod setup;
+pub(crate) mod report;
+pub(crate) mod setup;
 pub(crate) mod similarity;
-pub mod solvers;
-pub mod status;
-pub mod triage;
+pub(crate) mod solvers;
+pub(crate) mod status;
+pub(crate) mod triage;
 
 use tracing_subscriber::Layer;
 use tracing_subscriber::filter::{LevelFilter, filter_fn};
@@ -36,7 +36,7 @@ use msf_support::note::{NOTE, WARNING};
 
 /// Lets the library's log through to standard error, warnings and with each `-v` one level more;
 /// and to the journal of a run, while there is one.
-pub fn log_to_stderr(verbose: u8) {
+pub(crate) fn log_to_stderr(verbose: u8) {
     let level = match verbose {
         0 => LevelFilter::WARN,
         1 => LevelFilter::INFO,

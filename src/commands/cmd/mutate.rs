@@ -32,7 +32,7 @@ Examples:
     subcommand_value_name = "STRATEGY",
     subcommand_help_heading = "Strategies"
 )]
-pub struct Args {
+pub(crate) struct Args {
     #[command(subcommand)]
     strategy: Strategy,
     #[command(flatten)]
@@ -142,7 +142,7 @@ impl Mutants {
 /// An unknown strategy, a file that cannot be read or parsed or that nothing applies to, a folder
 /// that is not empty (all the user's fault), or mutants that cannot be written
 /// ([`OutputError`](crate::commands::job::destination::OutputError) inside).
-pub fn run(args: &Args) -> anyhow::Result<()> {
+pub(crate) fn run(args: &Args) -> anyhow::Result<()> {
     let (input, batch) = (args.strategy.input()?, args.batch.batch());
     for_each_script(input, batch.out.as_deref(), |file, out| {
         // The mutants of a folder's `a.smt2` go into a folder `a.mutants`.

@@ -7,13 +7,12 @@ use std::path::PathBuf;
 use nix::sys::stat::fstat;
 
 use crate::commands::exit::Status;
-pub use crate::commands::job::destination::{Destination, OutputError};
 use msf_support::failure::{AlreadyReported, NotWritten};
 
 /// Standard output, for a verb's result. What a reader that stopped reading misses is no error; any
 /// other failure is remembered, and is what the program ends with.
 #[derive(Debug, Default)]
-pub struct StandardOutput {
+pub(crate) struct StandardOutput {
     failure: Option<io::Error>,
     /// Nobody reads any more.
     is_closed: bool,
@@ -24,7 +23,7 @@ impl StandardOutput {
     ///
     /// # Errors
     /// [`NotWritten`] (exit code 4), or the verb's own.
-    pub fn finish<T>(mut self, result: anyhow::Result<T>) -> anyhow::Result<T> {
+    pub(crate) fn finish<T>(mut self, result: anyhow::Result<T>) -> anyhow::Result<T> {
         // What was not flushed so far may fail only now.
         drop(self.flush());
         match self.failure {
@@ -41,7 +40,7 @@ impl StandardOutput {
     /// # Errors
     /// [`AlreadyReported`] for a wrong command line, [`NotWritten`] for a help that could not be
     /// printed.
-    pub fn tell_usage(mut self, told: &clap::Error) -> anyhow::Result<Status> {
+    pub(crate) fn tell_usage(mut self, told: &clap::Error) -> anyhow::Result<Status> {
         let printed = told.print();
         if told.use_stderr() {
             return Err(AlreadyReported.into());

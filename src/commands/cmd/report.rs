@@ -17,7 +17,7 @@ Examples:
 /// Write one self-contained HTML report on runs, with all plots as SVG, PNG and CSV beside it.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct ReportArgs {
+pub(crate) struct ReportArgs {
     /// Run directories, or experiments (with run directories runs/ARM/NNN); several are compared
     #[arg(value_name = "DIR", required = true)]
     pub folders: Vec<PathBuf>,
@@ -54,7 +54,7 @@ struct Missing<'a> {
 /// # Errors
 /// When a DIR is neither a run nor an experiment or is damaged, several are given without `--out`,
 /// or the report cannot be written.
-pub fn run(args: &ReportArgs, output: &mut dyn Write) -> anyhow::Result<()> {
+pub(crate) fn run(args: &ReportArgs, output: &mut dyn Write) -> anyhow::Result<()> {
     let out = match (&args.out, args.folders.as_slice()) {
         (Some(out), _) => out.clone(),
         (None, [one]) => one.join("report"),

@@ -30,7 +30,7 @@ Examples:
 /// Download and build solvers.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct SetupArgs {
+pub(crate) struct SetupArgs {
     /// Solvers, as NAME or NAME@VERSION; z3, cvc5 and bitwuzla alone mean their newest release. The
     /// default set is z3str3, cvc4, z3@5.4.1 and z3str3-gcov
     #[arg(value_name = "SOLVER")]
@@ -89,7 +89,11 @@ impl From<&Solver> for Row {
 /// # Errors
 /// The first solver's error, a `ProvisionError` unless the profiles cannot be read or `output` not
 /// be written.
-pub fn run(args: &SetupArgs, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
+pub(crate) fn run(
+    args: &SetupArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<()> {
     let jobs =
         msf_support::threads::bounded(args.jobs.unwrap_or_else(msf_support::threads::cores).get());
     let (ready, failure) = set_up(&args.wanted()?, args.profiles.as_deref(), jobs, interrupt)?;

@@ -18,7 +18,7 @@ Examples:
 /// List the known solvers.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct SolversArgs {
+pub(crate) struct SolversArgs {
     /// Solvers, as NAME, NAME@VERSION or the path of an executable [default: all known, each at its
     /// default version]
     #[arg(value_name = "SOLVER")]
@@ -37,7 +37,7 @@ pub struct SolversArgs {
 /// # Errors
 /// When a solver is unknown, the profiles cannot be read, or `output` not be written; a broken
 /// solver is a row, and, if it was named, an error after the list.
-pub fn run(
+pub(crate) fn run(
     args: &SolversArgs,
     interrupt: &Interrupt,
     output: &mut dyn Write,

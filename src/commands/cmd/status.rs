@@ -16,7 +16,7 @@ Examples:
 /// Show the progress of runs and hunts, finished or not.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct StatusArgs {
+pub(crate) struct StatusArgs {
     /// Run directories, hunts, experiments, or folders that hold them
     #[arg(value_name = "DIR", required = true)]
     pub folders: Vec<PathBuf>,
@@ -29,7 +29,7 @@ pub struct StatusArgs {
 ///
 /// # Errors
 /// When a DIR holds no run and no hunt, or what it holds is damaged.
-pub fn run(args: &StatusArgs, output: &mut dyn Write) -> anyhow::Result<()> {
+pub(crate) fn run(args: &StatusArgs, output: &mut dyn Write) -> anyhow::Result<()> {
     output
         .write_all(page_of(&args.folders, args.json)?.as_bytes())
         .context("cannot write the status")

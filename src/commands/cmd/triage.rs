@@ -44,7 +44,7 @@ const OUTPUT: &str = "Output";
 /// first, with the function in which the solver is stuck and a report to paste into an issue.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
-pub struct TriageArgs {
+pub(crate) struct TriageArgs {
     /// Run directories (their candidates and defects), experiments (their runs), folders of
     /// scripts, or scripts
     #[arg(value_name = "DIR", required = true)]
@@ -165,7 +165,7 @@ fn next(request: &TriageRequest, list: &List) -> Option<Offer> {
 ///
 /// # Errors
 /// An input that cannot be read, a solver that is missing, or a result that cannot be written.
-pub fn run(
+pub(crate) fn run(
     args: &TriageArgs,
     interrupt: &Interrupt,
     output: &mut dyn Write,

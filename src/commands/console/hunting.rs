@@ -13,7 +13,7 @@ pub(super) const ROWS: usize = 6;
 
 /// How a hunt stands.
 #[derive(Clone, Debug, Default)]
-pub struct HuntStatus {
+pub(crate) struct HuntStatus {
     /// Scripts that have been asked about.
     pub scripts: u64,
     /// How many of them an earlier process asked about.

@@ -12,7 +12,7 @@ const CHUNK: usize = 1024;
 
 /// How many scripts are to be made, and where they go.
 #[derive(Clone, Debug)]
-pub struct Batch {
+pub(crate) struct Batch {
     /// How many scripts.
     pub count: NonZeroUsize,
     /// An empty or new folder for the scripts; standard output without one, with (reset) between
@@ -31,7 +31,7 @@ impl Batch {
     ///
     /// # Errors
     /// Those of `make`, a folder that is not empty, and of writing.
-    pub fn write<W>(
+    pub(crate) fn write<W>(
         &self,
         workspace: impl Fn() -> W + Sync,
         make: impl Fn(&mut W, usize, &mut String) -> anyhow::Result<()> + Sync,
@@ -43,7 +43,7 @@ impl Batch {
     ///
     /// # Errors
     /// Those of [`Self::write`].
-    pub fn write_only<W>(
+    pub(crate) fn write_only<W>(
         &self,
         count: usize,
         workspace: impl Fn() -> W + Sync,

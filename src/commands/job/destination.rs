@@ -12,7 +12,7 @@ use msf_support::stderr::say;
 
 /// Why scripts could not be put where the user wants them.
 #[derive(Debug, thiserror::Error)]
-pub enum OutputError {
+pub(crate) enum OutputError {
     /// The folder has files already: a usage error (exit code 2), so that nothing is ever
     /// overwritten.
     #[error("{} is not empty: choose a new folder for --out", .0.display())]
@@ -26,7 +26,7 @@ pub enum OutputError {
 ///
 /// # Errors
 /// [`NotWritten`] (exit code 4).
-pub fn write_one(path: &Path, text: &str) -> Result<(), NotWritten> {
+pub(crate) fn write_one(path: &Path, text: &str) -> Result<(), NotWritten> {
     fs::write(path, text).map_err(|source| NotWritten { path: path.to_owned(), source })
 }
 
@@ -37,7 +37,7 @@ pub fn write_one(path: &Path, text: &str) -> Result<(), NotWritten> {
 /// # Errors
 /// A folder without scripts or without `out`, a result that cannot be written, and at the end that
 /// some script failed.
-pub fn for_each_script(
+pub(crate) fn for_each_script(
     input: &Path,
     out: Option<&Path>,
     mut work: impl FnMut(&Path, Option<&Path>) -> anyhow::Result<()>,
@@ -79,7 +79,7 @@ pub fn for_each_script(
 
 /// The destination of a sequence of scripts.
 #[derive(Debug)]
-pub enum Destination {
+pub(crate) enum Destination {
     /// `000001.smt2`, `000002.smt2`, … in a folder.
     Folder {
         /// The folder.
@@ -98,7 +98,7 @@ impl Destination {
     ///
     /// # Errors
     /// [`OutputError`] if the folder is not empty or cannot be made.
-    pub fn open(folder: Option<&Path>, count: usize) -> Result<Destination, OutputError> {
+    pub(crate) fn open(folder: Option<&Path>, count: usize) -> Result<Destination, OutputError> {
         let Some(folder) = folder else { return Ok(Destination::StandardOutput) };
         let failed = |source| NotWritten { path: folder.to_path_buf(), source };
         fs::create_dir_all(folder).map_err(failed)?;
@@ -112,28 +112,22 @@ impl Destination {
     }
 
     /// Whether scripts go to standard output, one after the other.
-    pub fn is_stream(&self) -> bool {
+    pub(crate) fn is_stream(&self) -> bool {
         matches!(self, Destination::StandardOutput)
     }
 
     /// What stands between two scripts of a stream.
-    pub const SEPARATOR: &'static str = "(reset)\n";
+    pub(crate) const SEPARATOR: &'static str = "(reset)\n";
 
     /// Writes script number `number` (from 1) to its own file.
-    ///
-    /// # Errors
-    /// [`OutputError::Write`]
-    pub fn write_file(&self, number: usize, text: &str) -> Result<(), OutputError> {
+    pub(crate) fn write_file(&self, number: usize, text: &str) -> Result<(), OutputError> {
         let Destination::Folder { folder, digits } = self else { return self.write_stream(text) };
         let path = folder.join(format!("{number:0digits$}.smt2"));
         Ok(write_one(&path, text)?)
     }
 
     /// Writes text to standard output. A reader that stopped reading is no error.
-    ///
-    /// # Errors
-    /// [`OutputError::Write`]
-    pub fn write_stream(&self, text: &str) -> Result<(), OutputError> {
+    pub(crate) fn write_stream(&self, text: &str) -> Result<(), OutputError> {
         let mut output = io::stdout().lock();
         match output.write_all(text.as_bytes()).and_then(|()| output.flush()) {
             Err(error) if error.kind() == io::ErrorKind::BrokenPipe => std::process::exit(0),

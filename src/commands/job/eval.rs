@@ -28,7 +28,7 @@ const LONGEST_SHOWN: usize = 120;
 
 /// What is asked of a script and a model.
 #[derive(Clone, Debug)]
-pub struct EvalRequest {
+pub(crate) struct EvalRequest {
     /// The script; - is standard input.
     pub file: PathBuf,
     /// What a solver printed for (get-model) or (get-value …); - is standard input.
@@ -79,7 +79,7 @@ const MOST_ATOMS: usize = 20;
 ///
 /// # Errors
 /// A file that cannot be read, or that is no script or no model.
-pub fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
+pub(crate) fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
     anyhow::ensure!(
         args.file.as_os_str() != "-" || args.model.as_os_str() != "-",
         "the script and the model cannot both be standard input"

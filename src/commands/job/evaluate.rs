@@ -29,7 +29,7 @@ use msf_support::stderr::say;
 
 /// What an evaluation is asked for.
 #[derive(Clone, Debug)]
-pub struct EvaluateRequest {
+pub(crate) struct EvaluateRequest {
     /// The scripts, or folders of scripts, searched through; - is standard input.
     pub files: Vec<PathBuf>,
     /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
@@ -115,7 +115,7 @@ struct Input {
 
 /// What became of the files.
 #[derive(Debug)]
-pub struct EvaluatedFiles {
+pub(crate) struct EvaluatedFiles {
     /// An entry for each file, in the order in which they are named; none if it was not evaluated.
     entries: Vec<Option<Entry>>,
     /// What ended the evaluation before its time.
@@ -124,7 +124,7 @@ pub struct EvaluatedFiles {
 
 impl EvaluatedFiles {
     /// Whether some file is no sound script.
-    pub fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         self.entries.iter().flatten().any(|entry| matches!(entry, Entry::Failed { .. }))
     }
 }
@@ -135,7 +135,7 @@ impl EvaluatedFiles {
 /// # Errors
 /// When a solver is missing. What ends it later, as when the user interrupts, is told beside what
 /// is finished.
-pub fn run(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<EvaluatedFiles> {
+pub(crate) fn run(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<EvaluatedFiles> {
     let (inputs, mut entries) = read_all(args);
     if args.gcda.is_some() {
         let names: BTreeSet<_> = inputs.iter().map(|input| input.file.file_stem()).collect();

@@ -1,9 +1,9 @@
 //! The jobs of `experiment`.
 
-pub mod run;
-pub mod shown;
-pub mod status;
+pub(crate) mod run;
+pub(crate) mod shown;
+pub(crate) mod status;
 mod subcommands;
-pub mod task;
+pub(crate) mod task;
 
 const INTERRUPTED: &str = "interrupted; run the same command to resume";

@@ -35,11 +35,11 @@ const SAMPLED: Duration = Duration::from_secs(1);
 /// the one that counts instantiations.
 const FIRST_RUNS: u32 = 3;
 /// The explanation as Markdown, in the folder of the results.
-pub const EXPLANATION: &str = "explanation.md";
+pub(crate) const EXPLANATION: &str = "explanation.md";
 
 /// What an explanation is asked for.
 #[derive(Clone, Debug)]
-pub struct ExplainRequest {
+pub(crate) struct ExplainRequest {
     /// The script that is slow for the target.
     pub file: PathBuf,
     /// The solver that is slow, as "NAME OPTION…" or "NAME@VERSION OPTION…".

@@ -20,7 +20,7 @@ use msf_smt::smtlib::script::Script;
 use msf_support::random::{pick, rng_for};
 
 /// What scripts in a dialect may use.
-pub fn fragment(dialect: Dialect) -> Fragment {
+pub(crate) fn fragment(dialect: Dialect) -> Fragment {
     match dialect {
         Dialect::SmtLib26 => Fragment::standard(),
         Dialect::SmtLib25 => Fragment::paper(),
@@ -32,7 +32,11 @@ pub fn fragment(dialect: Dialect) -> Fragment {
 ///
 /// # Errors
 /// A folder that is not empty, or scripts that cannot be written.
-pub fn write(batch: &Batch, dialect: Dialect, generator: &dyn Generator) -> anyhow::Result<()> {
+pub(crate) fn write(
+    batch: &Batch,
+    dialect: Dialect,
+    generator: &dyn Generator,
+) -> anyhow::Result<()> {
     let options = PrintOptions::default();
     batch.write(Script::new, |script, number, text| {
         generator.generate_into(script, &mut rng_for(batch.seed, 0, number as u32));
@@ -105,10 +109,7 @@ pub(crate) fn write_small(
 }
 
 /// Texts are written as they are, with a line end behind them.
-///
-/// # Errors
-/// As [`write()`].
-pub fn write_texts(batch: &Batch, recipe: &RandomText) -> anyhow::Result<()> {
+pub(crate) fn write_texts(batch: &Batch, recipe: &RandomText) -> anyhow::Result<()> {
     batch.write(
         || (),
         |(), number, text| {

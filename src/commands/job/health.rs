@@ -27,7 +27,7 @@ struct Row {
 
 /// The solvers that are asked about, or all that are known.
 #[derive(Debug)]
-pub struct SolverList {
+pub(crate) struct SolverList {
     rows: Vec<Row>,
     /// Whether they were asked for by name.
     is_named: bool,
@@ -39,7 +39,7 @@ impl SolverList {
     ///
     /// # Errors
     /// When a solver is unknown, or the profiles cannot be read; a broken solver is a row.
-    pub fn of(
+    pub(crate) fn of(
         wanted: &[SolverSpec],
         profiles: Option<&Path>,
         interrupt: &Interrupt,
@@ -65,18 +65,12 @@ impl SolverList {
     }
 
     /// Prints the list.
-    ///
-    /// # Errors
-    /// When `output` cannot be written.
-    pub fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
+    pub(crate) fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
         print(&self.rows, json, output)
     }
 
     /// Checks that all that were asked for by name can be used.
-    ///
-    /// # Errors
-    /// [`SolverUnusable`].
-    pub fn check(&self) -> anyhow::Result<()> {
+    pub(crate) fn check(&self) -> anyhow::Result<()> {
         // Of those that nobody asked for by name, it is no surprise that some are not there.
         let unusable = self.rows.iter().find(|row| self.is_named && row.health != OK);
         unusable.map_or(Ok(()), |row| Err(SolverUnusable(row.why_unusable()).into()))

@@ -27,7 +27,7 @@ use crate::defects::hunt::source::Source;
 use crate::defects::hunt::{Ended, Plan, Screening, State, Tally, hunt};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use display::Display;
-pub use lists::lists_in_force;
+pub(crate) use lists::lists_in_force;
 use models::Models;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{Interrupt, Scratch};
@@ -35,7 +35,7 @@ use msf_solvers::solver::profile::Profiles;
 use msf_solvers::solver::provision::{Cache, known_profiles};
 use msf_support::storage::file::remove_folder;
 use record::{Asked, Begun};
-pub use request::HuntRequest;
+pub(crate) use request::HuntRequest;
 pub(in crate::commands::job) use seeds::SeedFiles;
 use solvers::Solvers;
 pub(in crate::commands::job) use store::Keeping;
@@ -45,7 +45,7 @@ pub(in crate::commands::job) use watch::{Unwatched, Watch};
 
 /// What a hunt came to.
 #[derive(Debug)]
-pub struct Hunted {
+pub(crate) struct Hunted {
     /// What was found.
     pub outcome: Outcome,
     /// The folder that has it.
@@ -54,7 +54,7 @@ pub struct Hunted {
 
 impl Hunted {
     /// Whether the user interrupted it.
-    pub fn is_interrupted(&self) -> bool {
+    pub(crate) fn is_interrupted(&self) -> bool {
         self.outcome.ended == Some(Ended::Interrupted)
     }
 }
@@ -64,7 +64,7 @@ impl Hunted {
 /// # Errors
 /// No seeds, a solver that cannot be got, or a result that cannot be written. An interrupt is none:
 /// what was found stands.
-pub fn run(request: &HuntRequest, interrupt: &Interrupt) -> anyhow::Result<Hunted> {
+pub(crate) fn run(request: &HuntRequest, interrupt: &Interrupt) -> anyhow::Result<Hunted> {
     let asked = Asked::of(request)?;
     let profiles = known_profiles(asked.args.profiles.as_deref(), &Cache::locate()?)?;
     let lists = lists::read(asked.args.lists.as_deref())?;

@@ -28,7 +28,7 @@ use msf_support::storage::{Row, Table, internal_errors, names, write_atomically}
 
 /// What a matrix is asked for.
 #[derive(Clone, Debug)]
-pub struct MatrixRequest {
+pub(crate) struct MatrixRequest {
     /// Scripts, folders of scripts, run directories or hunts (of these the defects, reduced where
     /// they have been).
     pub defects: Vec<PathBuf>,
@@ -76,7 +76,7 @@ impl Row for RunRow {
 /// # Errors
 /// No script that can be read, a solver that is named twice or cannot be got, or a result that
 /// cannot be written.
-pub fn run(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Matrix> {
+pub(crate) fn run(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Matrix> {
     let Prepared { subjects, left_out, provers } = prepared(args, interrupt)?;
     let matrix = Matrix { left_out, ..measured(args, &subjects, &provers, interrupt)? };
     if let Some(folder) = &args.out {

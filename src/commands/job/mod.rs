@@ -1,32 +1,32 @@
 //! What the verbs do: one job each, from what is asked for to what came of it. A verb reads its
 //! arguments, calls one of these, and prints.
 
-pub mod batch;
+pub(crate) mod batch;
 pub(crate) mod compare;
-pub mod destination;
-pub mod eval;
-pub mod evaluate;
-pub mod experiment;
-pub mod explain;
-pub mod fuzz;
-pub mod generate;
-pub mod health;
+pub(crate) mod destination;
+pub(crate) mod eval;
+pub(crate) mod evaluate;
+pub(crate) mod experiment;
+pub(crate) mod explain;
+pub(crate) mod fuzz;
+pub(crate) mod generate;
+pub(crate) mod health;
 pub(crate) mod guard;
-pub mod hunt;
+pub(crate) mod hunt;
 pub(crate) mod input;
 pub(crate) mod instrumented;
 mod known;
-pub mod matrix;
-pub mod mutate;
+pub(crate) mod matrix;
+pub(crate) mod mutate;
 pub(crate) mod patterns;
 pub(crate) mod place;
 pub(crate) mod recorded;
 pub(crate) mod reduce;
 pub(crate) mod reference;
-pub mod similarity;
+pub(crate) mod similarity;
 pub(crate) mod solvers;
 pub(crate) mod stability;
-pub mod status;
+pub(crate) mod status;
 pub(crate) mod users_script;
 pub(crate) mod triage;
 

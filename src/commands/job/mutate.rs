@@ -10,7 +10,7 @@ use super::batch::Batch;
 use super::input::{dialect_of, read};
 use crate::defects::hunt::parameters::StormParameters;
 use crate::defects::hunt::source::{SCRIPTS_A_ROUND, Source, Storm, StormSettings};
-pub use chains::TypeAware;
+pub(crate) use chains::TypeAware;
 use msf_smt::generator::grammar;
 use msf_smt::operator::Context;
 use msf_smt::operator::seed::normalise_seed;
@@ -23,7 +23,7 @@ use msf_support::random::{FuzzRng, rng_for};
 
 /// The script to mutate, and how many mutants there are to be.
 #[derive(Debug)]
-pub struct MutateRequest {
+pub(crate) struct MutateRequest {
     /// The script, or - for standard input.
     pub file: PathBuf,
     /// The dialect of the file and of the mutants; as the file looks without one.
@@ -49,7 +49,7 @@ impl MutateRequest {
 /// # Errors
 /// A file that cannot be read or parsed, that nothing applies to, or mutants that cannot be
 /// written.
-pub fn write_mutants(
+pub(crate) fn write_mutants(
     request: &MutateRequest,
     mutate: impl Fn(&mut Script, &mut FuzzRng, &Context<'_>) -> bool + Sync,
 ) -> anyhow::Result<()> {
@@ -72,10 +72,7 @@ pub fn write_mutants(
 const BARREN_ROUNDS: u32 = 3;
 
 /// Writes STORM's scripts from the seed in `file`.
-///
-/// # Errors
-/// As [`write_mutants`].
-pub fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::Result<()> {
+pub(crate) fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::Result<()> {
     let (name, dialect, seed) = request.script()?;
     let StormParameters { incremental, .. } = storm;
     let settings = StormSettings {

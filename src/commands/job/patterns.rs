@@ -79,9 +79,6 @@ fn parse_patterns(text: &str, file: &Path) -> anyhow::Result<Vec<Pattern>> {
 
 /// The patterns at these paths, in their order. Where a run or triage has none, each confirmed
 /// script is its own pattern.
-///
-/// # Errors
-/// As [`known_at`].
 pub(crate) fn patterns_at(paths: &[PathBuf]) -> anyhow::Result<Vec<Pattern>> {
     patterns_within(paths, Scope::Unrefuted)
 }

@@ -19,7 +19,7 @@ use anyhow::{Context, bail, ensure};
 
 pub(crate) use goal::Goal;
 pub(crate) use request::{OUTPUT, Request};
-pub use result::Reduced;
+pub(crate) use result::Reduced;
 use result::{check_place, write_best};
 use summary::CrashTime;
 

@@ -27,7 +27,7 @@ use msf_support::stderr::say;
 
 /// What is asked of two traces.
 #[derive(Clone, Debug)]
-pub struct SimilarityRequest {
+pub(crate) struct SimilarityRequest {
     /// A script, or a trace log.
     pub first: PathBuf,
     /// Another of the same kind.
@@ -74,7 +74,7 @@ enum FileKind {
 
 /// The two traces of a request, with the texts of their lines if it asks for the difference.
 #[derive(Debug)]
-pub struct Traces {
+pub(crate) struct Traces {
     first: Trace,
     second: Trace,
     texts: Option<LineTexts>,
@@ -82,7 +82,7 @@ pub struct Traces {
 
 impl Traces {
     /// Compares them exactly. If that takes long, it first says how long.
-    pub fn compare(self) -> Compared {
+    pub(crate) fn compare(self) -> Compared {
         let comparison = Comparison::of(&self.first, &self.second);
         let lines = (self.first.len(), self.second.len());
         if comparison.work() > LARGE_WORK {
@@ -99,17 +99,14 @@ impl Traces {
 
 /// Two traces and how alike they are.
 #[derive(Debug)]
-pub struct Compared {
+pub(crate) struct Compared {
     row: Row,
     traces: Traces,
 }
 
 impl Compared {
     /// Prints the similarity, or the traces side by side if that is asked for.
-    ///
-    /// # Errors
-    /// When `output` cannot be written.
-    pub fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
+    pub(crate) fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
         let Compared { row, traces: Traces { first, second, texts } } = self;
         match texts {
             Some(texts) => print_diff(row, first, second, texts, columns(), output),
@@ -124,7 +121,7 @@ impl Compared {
 /// # Errors
 /// When a file cannot be read, the two are of different kinds, the solver is missing or writes no
 /// traces, or the user interrupts.
-pub fn traces(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Traces> {
+pub(crate) fn traces(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Traces> {
     let tracer = Tracer::new(args, interrupt)?;
     if !args.diff {
         return tracer.read_both(|file| tracer.trace(file, None));

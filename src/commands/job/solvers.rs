@@ -66,9 +66,6 @@ pub(crate) fn set_up(
 
 /// A solver that another job needs: got and built if it is not there, with its progress on standard
 /// error.
-///
-/// # Errors
-/// A [`ProvisionError`].
 pub(crate) fn provided(
     spec: &SolverSpec,
     profiles: &Profiles,
@@ -88,9 +85,6 @@ pub(crate) fn provided(
 }
 
 /// The same of several, to be asked.
-///
-/// # Errors
-/// A [`ProvisionError`].
 pub(crate) fn provers(
     specs: &[SolverSpec],
     profiles: &Profiles,

@@ -43,7 +43,7 @@ const WRITING_ONE_IN: u32 = 10;
 
 /// What a triage is asked for.
 #[derive(Clone, Debug)]
-pub struct TriageRequest {
+pub(crate) struct TriageRequest {
     /// Run directories (their candidates and defects), folders of scripts, or scripts.
     pub inputs: Vec<PathBuf>,
     /// Where the result goes: a new folder, or that of an earlier triage, whose facts are kept as
@@ -118,7 +118,7 @@ impl TriageRequest {
 
 /// How far a triage goes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Extent {
+pub(crate) enum Extent {
     /// Reports on defects, as good as the budget allows. What an earlier triage has reduced costs
     /// nothing.
     #[default]

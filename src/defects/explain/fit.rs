@@ -14,7 +14,7 @@ pub(super) const FEWEST_POINTS: usize = 4;
 /// The form of a law.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Form {
+pub(crate) enum Form {
     /// Time is proportional to size to the power of the rate.
     Polynomial,
     /// Time is multiplied by the rate for each unit of size.
@@ -23,7 +23,7 @@ pub enum Form {
 
 /// A fitted law.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Fit {
+pub(crate) struct Fit {
     /// Its form: the one with the smaller residuals.
     pub form: Form,
     /// The degree of a polynomial, or the base of an exponential.
@@ -45,7 +45,7 @@ pub struct Fit {
 
 impl Fit {
     /// Whether the confidence interval rules out that the time does not grow at all.
-    pub fn shows_growth(&self) -> bool {
+    pub(crate) fn shows_growth(&self) -> bool {
         self.low > if self.form == Form::Polynomial { 0.0 } else { 1.0 }
     }
 }
@@ -53,7 +53,7 @@ impl Fit {
 /// What the points say of the target's growth.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-pub enum Law {
+pub(crate) enum Law {
     /// A law was fitted.
     Fitted(Fit),
     /// Fewer than four sizes have an answer that took measurably long.

@@ -22,11 +22,10 @@ use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::Prover;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::runtime::ran_out;
-use msf_solvers::solver::process::Interrupt;
 use msf_support::allowance::Allowance;
 
 /// CPU seconds beyond the trivial script's below which a time says nothing of growth.
-pub const NOISE_SECONDS: f64 = 0.05;
+pub(crate) const NOISE_SECONDS: f64 = 0.05;
 /// Runs of the trivial script, of which the quickest counts.
 const TRIVIAL_RUNS: usize = 3;
 /// Larger sizes are not asked for after so many that ran out in a row.
@@ -38,7 +37,7 @@ const MOST_BETWEEN: usize = 5;
 
 /// Who is asked, and for how long.
 #[derive(Clone, Copy, Debug)]
-pub struct Scaling<'a> {
+pub(crate) struct Scaling<'a> {
     /// The slow solver.
     pub target: &'a dyn Prover,
     /// The fast one.
@@ -54,7 +53,7 @@ pub struct Scaling<'a> {
 
 /// How long one solver took on one size.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Measured {
+pub(crate) struct Measured {
     /// What it answered, as in tables: `sat`, `timeout`, …
     pub result: String,
     /// CPU seconds.
@@ -67,7 +66,7 @@ pub struct Measured {
 
 /// One size.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Point {
+pub(crate) struct Point {
     /// By what the script was scaled; 1 is the original.
     pub factor: f64,
     /// The size, in the dimension's unit.
@@ -80,7 +79,7 @@ pub struct Point {
 
 /// Growth along one dimension.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Along {
+pub(crate) struct Along {
     /// What was scaled.
     pub dimension: Dimension,
     /// The sizes that were measured, ascending.
@@ -102,7 +101,7 @@ impl Along {
 
 /// Growth along every dimension that the script has.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Growth {
+pub(crate) struct Growth {
     /// The slow solver's name and version.
     pub target: String,
     /// The fast one's.
@@ -124,9 +123,6 @@ struct Budget {
 
 impl Scaling<'_> {
     /// Measures the growth of `script`.
-    ///
-    /// # Errors
-    /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub(super) fn measure(&self, script: &Script, judge: Judge<'_>) -> Result<Growth, OracleError> {
         let trivial_script = without_assertions(script);
         let mut trivial = f64::INFINITY;

@@ -15,7 +15,7 @@ use msf_solvers::solver::process::Interrupt;
 
 /// What one observed run came to.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub struct RunTotals {
+pub(crate) struct RunTotals {
     /// CPU seconds of the instrumented target, which is slower than the plain one.
     pub cpu_seconds: f64,
     /// Executions of all lines together.
@@ -24,7 +24,7 @@ pub struct RunTotals {
 
 /// Where the time goes.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Hot {
+pub(crate) struct Hot {
     /// The instrumented target, with its version.
     pub instrumented: String,
     /// CPU seconds that each run had.
@@ -45,7 +45,7 @@ pub struct Hot {
 ///
 /// # Errors
 /// [`EvaluateError`] if a run cannot be had, or the user interrupted.
-pub fn hot(
+pub(crate) fn hot(
     observe: &Observe,
     table: &FunctionTable,
     slow: &Script,

@@ -4,7 +4,7 @@
 //! [`Hot`] compares the counts of an instrumented run with those of a fast relative; [`Growth`]
 //! runs scaled copies of the script. Both are plain data for a defect's [report](super::reports).
 
-pub mod growth;
+pub(crate) mod growth;
 pub(crate) mod variants;
 
 mod changes;
@@ -19,28 +19,28 @@ pub(crate) mod fit;
 mod hot;
 mod names;
 mod quantifiers;
-mod rank;
+pub(crate) mod rank;
 mod scaling;
 
 pub(crate) use changes::{Change, Changes};
 pub(crate) use component::Component;
 pub(crate) use contrast::Contrast;
-pub use fit::{Fit, Form, Law};
-pub use growth::{Along, Growth, Measured, Point, Scaling};
-pub use hot::{Hot, RunTotals, hot};
+pub(crate) use fit::{Fit, Form, Law};
+pub(crate) use growth::{Along, Growth, Measured, Point, Scaling};
+pub(crate) use hot::{Hot, RunTotals, hot};
 pub(crate) use location::{FLAME_GRAPH, Location};
 pub(crate) use names::{function_of, readable};
 pub(crate) use quantifiers::{Instantiations, quantifier_instances};
-pub use rank::{HotFunction, HotLine, Ranking};
+pub(crate) use rank::{HotFunction, Ranking};
 pub(crate) use sampler::{Frames, Sampled, Sampler, record_samples, sampled_frames};
-pub use scaling::{Dimension, Scaled, scaled};
+pub(crate) use scaling::{Dimension, scaled};
 
 use serde::{Deserialize, Serialize};
 
 /// What is known of the place of the time.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-pub enum WhereTime {
+pub(crate) enum WhereTime {
     /// The instrumented target was run.
     Counted(Hot),
     /// It was not.
@@ -52,7 +52,7 @@ pub enum WhereTime {
 
 /// Both answers for one defect.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Explanation {
+pub(crate) struct Explanation {
     /// Where the time goes.
     pub where_time_goes: WhereTime,
     /// How it grows.

@@ -37,7 +37,7 @@ pub(super) type Profile = BTreeMap<SourceFunction, LineCounts>;
 
 /// A function in the ranking.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct HotFunction {
+pub(crate) struct HotFunction {
     /// Its name, without parameters.
     pub name: String,
     /// The file of its definition.
@@ -56,7 +56,7 @@ pub struct HotFunction {
 
 /// A line in the ranking.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct HotLine {
+pub(crate) struct HotLine {
     /// Its file.
     pub file: String,
     /// Its number, from 1.
@@ -75,7 +75,7 @@ pub struct HotLine {
 
 /// The hottest functions and lines, by growth.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Ranking {
+pub(crate) struct Ranking {
     /// The ten functions that grew most, without generic ones.
     pub functions: Vec<HotFunction>,
     /// The ten lines that grew most, without those of generic functions.

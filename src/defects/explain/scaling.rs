@@ -21,7 +21,7 @@ const LARGEST_TREE: f64 = 1e6;
 /// What is scaled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Dimension {
+pub(crate) enum Dimension {
     /// The length of every string literal: a shorter one is its beginning, a longer one its
     /// repetition. Literals that an operator demands (the bounds of `re.range`) stay. Size:
     /// characters of all literals together.
@@ -42,7 +42,7 @@ pub enum Dimension {
 
 impl Dimension {
     /// All dimensions, in the order of reports.
-    pub const ALL: [Dimension; 5] = [
+    pub(crate) const ALL: [Dimension; 5] = [
         Dimension::StringLengths,
         Dimension::Integers,
         Dimension::Assertions,
@@ -51,7 +51,7 @@ impl Dimension {
     ];
 
     /// What its size counts.
-    pub fn title(self) -> &'static str {
+    pub(crate) fn title(self) -> &'static str {
         match self {
             Dimension::StringLengths => "characters of string literals",
             Dimension::Integers => "largest integer constant or loop bound",
@@ -62,7 +62,7 @@ impl Dimension {
     }
 
     /// Its name: that of its JSON.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Dimension::StringLengths => "string-lengths",
             Dimension::Integers => "integers",
@@ -114,7 +114,7 @@ impl Dimension {
 
 /// A scaled copy.
 #[derive(Clone, Debug)]
-pub struct Scaled {
+pub(crate) struct Scaled {
     /// By what the script was scaled; 1 is the original.
     pub factor: f64,
     /// How large it is, in the dimension's unit.
@@ -125,7 +125,7 @@ pub struct Scaled {
 
 /// The copies of `script` along a dimension, ascending and of different sizes, the script itself
 /// among them. Empty if there is nothing to scale.
-pub fn scaled(script: &Script, dimension: Dimension) -> Vec<Scaled> {
+pub(crate) fn scaled(script: &Script, dimension: Dimension) -> Vec<Scaled> {
     let script = without_status(script);
     let original = copy(&script, dimension, Factor::ONE);
     let mut copies: Vec<Scaled> = Vec::new();

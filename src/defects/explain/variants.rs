@@ -13,11 +13,10 @@ use msf_smt::smtlib::logic::{has_quantifier, likely_logic};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
 use msf_solvers::evaluate::evaluation::Timed;
-use msf_solvers::solver::process::Interrupt;
 
 /// One form of a script, run once on the target.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Variant {
+pub(crate) struct Variant {
     /// What is different.
     #[serde(deserialize_with = "msf_smt::smtlib::symbol::interned")]
     pub name: &'static std::primitive::str,
@@ -27,7 +26,7 @@ pub struct Variant {
 
 /// The forms: as it is, with and without `set-logic`, and with other names, of other lengths and in
 /// another order of the alphabet.
-pub fn forms(script: &Script) -> Vec<(&'static str, Script)> {
+pub(crate) fn forms(script: &Script) -> Vec<(&'static str, Script)> {
     let mut without = script.clone();
     without.remove_logic();
     // All these logics are free of quantifiers.

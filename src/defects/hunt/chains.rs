@@ -8,7 +8,7 @@ use msf_support::random::rng_for;
 
 /// Steps of a chain before the next seed's turn comes, unless the user says otherwise. The paper
 /// has used 10 to 100.
-pub const CHAIN: u32 = 30;
+pub(crate) const CHAIN: u32 = 30;
 
 /// Numbers of one-step mutants before the next seed's turn comes: finding out what there is costs
 /// more than making some.
@@ -16,7 +16,7 @@ const BLOCK: u64 = 1000;
 
 /// How chains are made.
 #[derive(Clone, Debug)]
-pub struct ChainSettings {
+pub(crate) struct ChainSettings {
     /// How a step changes a script.
     pub mutation: Settings,
     /// Steps of a chain: *n* of Algorithm 1.
@@ -30,7 +30,7 @@ pub struct ChainSettings {
 /// Mutants of seeds. A round is a chain that begins with the seed, so that it is a function of the
 /// seed and the round.
 #[derive(Debug)]
-pub struct Chains<'a> {
+pub(crate) struct Chains<'a> {
     seeds: &'a dyn Seeds,
     /// What the solvers accept in any logic.
     solvers: Fragment,
@@ -41,7 +41,7 @@ pub struct Chains<'a> {
 impl<'a> Chains<'a> {
     /// Mutants that hold what `solvers` admits in any logic. Seeds that cannot be mutated give
     /// nothing.
-    pub fn new(seeds: &'a dyn Seeds, solvers: Fragment, settings: ChainSettings) -> Self {
+    pub(crate) fn new(seeds: &'a dyn Seeds, solvers: Fragment, settings: ChainSettings) -> Self {
         Chains { seeds, solvers, settings, prepared: Prepared::new() }
     }
 

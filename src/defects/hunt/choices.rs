@@ -7,18 +7,18 @@ use serde::{Deserialize, Serialize};
 use msf_smt::operator::type_aware::Way;
 
 /// Scripts at most, unless the user says otherwise.
-pub const SCRIPTS: u64 = 1000;
+pub(crate) const SCRIPTS: u64 = 1000;
 /// CPU time of each run of a solver, likewise.
-pub const LIMIT: Duration = Duration::from_secs(2);
+pub(crate) const LIMIT: Duration = Duration::from_secs(2);
 /// CPU time of each run where seeds are mutated: that of TypeFuzz's paper (section 4.3).
-pub const MUTANT_LIMIT: Duration = Duration::from_secs(8);
+pub(crate) const MUTANT_LIMIT: Duration = Duration::from_secs(8);
 /// The part of the scripts that ask several times, likewise.
-pub const INCREMENTAL: f64 = 0.5;
+pub(crate) const INCREMENTAL: f64 = 0.5;
 
 /// How scripts are generated from seeds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
-pub enum StrategyName {
+pub(crate) enum StrategyName {
     /// The seeds themselves, once each
     None,
     /// STORM: recombine a seed's subformulas so that a known assignment satisfies the result
@@ -38,7 +38,7 @@ pub enum StrategyName {
 
 impl StrategyName {
     /// How seeds are mutated; `None` where they are not.
-    pub fn way(self) -> Option<Way> {
+    pub(crate) fn way(self) -> Option<Way> {
         Some(match self {
             StrategyName::Typefuzz => Way::Typefuzz,
             StrategyName::Opfuzz => Way::Opfuzz,
@@ -49,7 +49,7 @@ impl StrategyName {
     }
 
     /// CPU time of each run, unless the user says otherwise.
-    pub fn limit(self) -> Duration {
+    pub(crate) fn limit(self) -> Duration {
         if self.way().is_some() { MUTANT_LIMIT } else { LIMIT }
     }
 }
@@ -57,7 +57,7 @@ impl StrategyName {
 /// How findings are reduced.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
-pub enum Minimise {
+pub(crate) enum Minimise {
     /// STORM's search for the smallest bounds, then reduction
     #[default]
     Both,

@@ -12,7 +12,7 @@ use msf_support::random::{below, chance, mix, rng_for};
 
 /// Sets of options by the name of a solver, as a file has them: `z3 = ["", "smt.arith.solver=2"]`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct OptionSets(BTreeMap<String, Vec<Vec<String>>>);
+pub(crate) struct OptionSets(BTreeMap<String, Vec<Vec<String>>>);
 
 impl OptionSets {
     /// Reads the text of the file with this name, for these solvers.
@@ -20,7 +20,11 @@ impl OptionSets {
     /// # Errors
     /// [`ListError`]: what is no TOML, a solver that is not asked, no set at all, quotes that are
     /// not closed.
-    pub fn read(text: &str, name: &str, solvers: &[SolverSpec]) -> Result<OptionSets, ListError> {
+    pub(crate) fn read(
+        text: &str,
+        name: &str,
+        solvers: &[SolverSpec],
+    ) -> Result<OptionSets, ListError> {
         let at = |offset, reason: &str| ListError::at(name, text, offset, reason);
         let written: BTreeMap<Spanned<String>, Spanned<Vec<Spanned<String>>>> =
             toml::from_str(text)
@@ -52,7 +56,7 @@ impl OptionSets {
     }
 
     /// The configurations of a solver: its own options, and those of each set.
-    pub fn of(&self, solver: &SolverSpec) -> Vec<SolverSpec> {
+    pub(crate) fn of(&self, solver: &SolverSpec) -> Vec<SolverSpec> {
         let Some(sets) = self.0.get(&solver.name) else { return vec![solver.clone()] };
         let with = |set: &Vec<String>| SolverSpec {
             options: [&solver.options[..], set].concat(),
@@ -64,7 +68,7 @@ impl OptionSets {
 
 /// Which of some solvers are configurations of one.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Configurations {
+pub(crate) struct Configurations {
     /// For each solver, by its place, the places of its configurations.
     groups: Vec<Group>,
     seed: u64,
@@ -82,7 +86,7 @@ struct Group {
 impl Configurations {
     /// Solvers with equal numbers are configurations of one, and `seed` decides which are drawn. A
     /// configuration with a tactic is marked `true`, and drawn for this `share` of the scripts.
-    pub fn new(solvers: &[(usize, bool)], share: f64, seed: u64) -> Self {
+    pub(crate) fn new(solvers: &[(usize, bool)], share: f64, seed: u64) -> Self {
         let mut groups: BTreeMap<usize, Group> = BTreeMap::new();
         for (place, &(number, by_tactic)) in solvers.iter().enumerate() {
             let group = groups.entry(number).or_default();
@@ -92,7 +96,7 @@ impl Configurations {
     }
 
     /// The places of those that are asked about a script: one of each solver.
-    pub fn of(&self, case: &Case) -> Vec<usize> {
+    pub(crate) fn of(&self, case: &Case) -> Vec<usize> {
         let name = case
             .seed
             .bytes()

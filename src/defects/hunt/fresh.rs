@@ -11,11 +11,11 @@ const AT_ONCE: usize = 8;
 const A_ROUND: u32 = 40;
 
 /// How many small formulas are asked about in one process, unless the user says otherwise.
-pub const TOGETHER: usize = 40;
+pub(crate) const TOGETHER: usize = 40;
 
 /// Formulas of a generator, numbered from 1.
 #[derive(Debug)]
-pub struct Fresh {
+pub(crate) struct Fresh {
     generator: Layered,
     name: &'static str,
     together: usize,
@@ -25,7 +25,7 @@ pub struct Fresh {
 impl Fresh {
     /// The formulas of a generator of this name that a master seed gives, so many of which may be
     /// asked about in one process.
-    pub fn new(generator: Layered, name: &'static str, together: usize, seed: u64) -> Self {
+    pub(crate) fn new(generator: Layered, name: &'static str, together: usize, seed: u64) -> Self {
         Fresh { generator, name, together, seed }
     }
 }

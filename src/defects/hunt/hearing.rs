@@ -33,9 +33,6 @@ pub(super) struct Heard {
 impl AnswerCheck<'_> {
     /// What all say of a case. If anybody seems wrong in the screening, only new processes under
     /// the whole limit count.
-    ///
-    /// # Errors
-    /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub(super) fn hear(self, case: &Case, screening: &Screening) -> Result<Heard, OracleError> {
         let adaptive = match screening {
             Screening::Off => return self.judged(case, self.testimonies(&case.script)?),

@@ -24,7 +24,7 @@ use msf_solvers::solver::process::Interrupt;
 
 /// A finding as a property of scripts.
 #[derive(Debug)]
-pub struct KeptFinding<'a> {
+pub(crate) struct KeptFinding<'a> {
     kind: FindingKind,
     guilty: &'a dyn Prover,
     /// The solver that contradicts it, where the finding needs one.
@@ -53,12 +53,12 @@ const LEAST_LIMIT: Duration = Duration::from_millis(200);
 
 /// CPU time of solvers for one finding, in limits of a run: then the smallest script so far is
 /// kept.
-pub const MOST_LIMITS: f64 = 300.0;
+pub(crate) const MOST_LIMITS: f64 = 300.0;
 
 impl<'a> KeptFinding<'a> {
     /// What is to be kept of `found`, whose minimising gets at most `left` of CPU time, and no more
     /// than 300 limits; `None` if its solver is not among the provers, or what proves it is gone.
-    pub fn of(
+    pub(crate) fn of(
         found: &Found,
         provers: &[&'a dyn Prover],
         limit: Duration,
@@ -120,12 +120,12 @@ impl<'a> KeptFinding<'a> {
 
     /// The witness of a script that has the property.
     #[cfg(test)]
-    pub fn witness_of(&self, script: &Script) -> Option<Witness> {
+    pub(crate) fn witness_of(&self, script: &Script) -> Option<Witness> {
         self.witness.as_ref()?.carried_to(script)
     }
 
     /// CPU seconds of solvers that judging took.
-    pub fn spent(&self) -> f64 {
+    pub(crate) fn spent(&self) -> f64 {
         *self.spent.lock()
     }
 
@@ -136,7 +136,7 @@ impl<'a> KeptFinding<'a> {
     }
 
     /// Whether the CPU time for minimising is used up.
-    pub fn is_spent(&self) -> bool {
+    pub(crate) fn is_spent(&self) -> bool {
         self.spent() >= self.allowance
     }
 
@@ -259,7 +259,7 @@ impl Property for KeptFinding<'_> {
 impl Found {
     /// The witness that proves a wrong `unsat`: the case's own assignment, or a solver's model that
     /// holds.
-    pub fn witness(&self, provers: &[&dyn Prover]) -> Option<Witness> {
+    pub(crate) fn witness(&self, provers: &[&dyn Prover]) -> Option<Witness> {
         let script = &self.case.script;
         if let Some(assignment) = &self.case.assignment {
             return Witness::of(script, assignment);

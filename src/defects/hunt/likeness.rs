@@ -12,7 +12,7 @@ use msf_solvers::solver::answer::crash::place_of_crash;
 
 /// What findings of one defect share.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-pub struct Likeness {
+pub(crate) struct Likeness {
     direction: Direction,
     solvers: Vec<String>,
     about: About,
@@ -49,7 +49,7 @@ impl Likeness {
     }
 
     /// That of a finding with this smallest script; `None` if there is nothing by which to tell.
-    pub fn of(found: &Found, small: &Script) -> Option<Likeness> {
+    pub(crate) fn of(found: &Found, small: &Script) -> Option<Likeness> {
         let finding = &found.finding;
         let direction = match finding.kind {
             FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => Direction::WrongModel,

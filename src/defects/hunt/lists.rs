@@ -11,7 +11,7 @@ use msf_solvers::solver::profile::SolverSpec;
 
 /// Texts, of all solvers or of one.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-pub struct Texts {
+pub(crate) struct Texts {
     /// A line of output that contains one of these is the message of a crash.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub crash: Vec<String>,
@@ -27,7 +27,7 @@ pub struct Texts {
 
 /// What a file of lists says.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-pub struct Lists {
+pub(crate) struct Lists {
     /// Of all solvers.
     #[serde(flatten)]
     pub all: Texts,
@@ -39,7 +39,7 @@ pub struct Lists {
 /// What is wrong with a file of lists, or of options, and where.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[error("{name}:{line}:{column}: {reason}")]
-pub struct ListError {
+pub(crate) struct ListError {
     /// The file's name.
     pub name: String,
     /// The line, from 1.
@@ -85,7 +85,7 @@ impl Lists {
     /// # Errors
     /// [`ListError`]: what is no TOML, a key that is none, a text that is empty and would be in
     /// every output.
-    pub fn read(text: &str, name: &str) -> Result<Lists, ListError> {
+    pub(crate) fn read(text: &str, name: &str) -> Result<Lists, ListError> {
         let at = |offset, reason: &str| ListError::at(name, text, offset, reason);
         let written: Written = toml::from_str(text)
             .map_err(|error| at(error.span().map_or(0, |span| span.start), error.message()))?;
@@ -113,7 +113,7 @@ impl Lists {
     }
 
     /// The texts that hold for a solver.
-    pub fn of(&self, solver: &SolverSpec) -> Texts {
+    pub(crate) fn of(&self, solver: &SolverSpec) -> Texts {
         let mut texts = self.all.clone();
         if let Some(own) = self.own(solver) {
             texts.crash.extend_from_slice(&own.crash);
@@ -130,7 +130,7 @@ impl Lists {
     }
 
     /// The text by which a finding is known, if it is.
-    pub fn known(&self, found: &Found) -> Option<&str> {
+    pub(crate) fn known(&self, found: &Found) -> Option<&str> {
         let finding = &found.finding;
         let own =
             finding.solvers.iter().filter_map(|label| self.own(&SolverSpec::parse(label).ok()?));

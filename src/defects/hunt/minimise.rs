@@ -22,7 +22,7 @@ const LEAST_ASSERTIONS: u32 = 1;
 ///
 /// # Errors
 /// [`OracleError`] if a solver could not be run. An interrupt is none.
-pub fn shrunk(
+pub(crate) fn shrunk(
     script: &Script,
     kept: &KeptFinding<'_>,
     dialect: Dialect,
@@ -48,10 +48,7 @@ pub fn shrunk(
 /// the defect. The smallest one by the bound takes its place, so that the result was made within
 /// the [`Bounds`] that were found; also after an interrupt. A script that asks several times is
 /// made of such ones. All are under the assignment of the first.
-///
-/// # Errors
-/// [`OracleError`] if a solver could not be run.
-pub fn by_bounds(
+pub(crate) fn by_bounds(
     case: &Case,
     bounds: Bounds,
     kept: &KeptFinding<'_>,

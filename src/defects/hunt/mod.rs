@@ -13,31 +13,31 @@
 //! `refutation-unsoundness`. A later script on which B is wrong alike counts for the same defect.
 
 mod asking;
-pub mod chains;
-pub mod choices;
-pub mod configurations;
+pub(crate) mod chains;
+pub(crate) mod choices;
+pub(crate) mod configurations;
 mod dispatch;
-pub mod fresh;
+pub(crate) mod fresh;
 mod hearing;
-pub mod kept;
-pub mod likeness;
-pub mod lists;
-pub mod minimise;
-pub mod outcome;
-pub mod parameters;
-pub mod plainest;
+pub(crate) mod kept;
+pub(crate) mod likeness;
+pub(crate) mod lists;
+pub(crate) mod minimise;
+pub(crate) mod outcome;
+pub(crate) mod parameters;
+pub(crate) mod plainest;
 mod refusals;
-pub mod report;
+pub(crate) mod report;
 mod screening;
-pub mod seeds;
+pub(crate) mod seeds;
 pub(crate) mod shown;
-pub mod size;
-pub mod source;
+pub(crate) mod size;
+pub(crate) mod source;
 mod step;
 mod tables;
 mod tally;
 mod together;
-pub mod witness;
+pub(crate) mod witness;
 
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -56,17 +56,16 @@ use msf_solvers::solver::answer::crash::place_of_crash;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::allowance::Allowance;
 use msf_support::pool::Pool;
-pub use refusals::Refusals;
 pub(crate) use screening::{AdaptiveLimits, Screening};
 use source::{Case, Source};
-pub use tally::{InternalError, Tally};
+pub(crate) use tally::{InternalError, Tally};
 
 /// Short runs may pass the budget by this much, so that the last script's finding is not lost.
 const MOST_OVERDRAFT: Duration = Duration::from_secs(5);
 
 /// One finding, and the case that it was found on.
 #[derive(Clone, Debug)]
-pub struct Found {
+pub(crate) struct Found {
     /// The script, and what is known of it.
     pub case: Case,
     /// What all solvers said.
@@ -78,7 +77,7 @@ pub struct Found {
 impl Found {
     /// What tells findings of one seed apart before anything is minimised: the kind, the solvers
     /// without their options, and of a crash the place that its message names.
-    pub fn key(&self) -> (FindingKind, Vec<String>, String) {
+    pub(crate) fn key(&self) -> (FindingKind, Vec<String>, String) {
         let place = match self.finding.kind {
             FindingKind::Crash => place_of_crash(self.finding.message()),
             _ => String::new(),
@@ -92,7 +91,7 @@ static NO_LISTS: LazyLock<Lists> = LazyLock::new(Lists::default);
 
 /// When a hunt ends, and how it asks.
 #[derive(Clone, Copy)]
-pub struct Plan<'a> {
+pub(crate) struct Plan<'a> {
     /// Scripts at most.
     pub scripts: u64,
     /// CPU time of solvers, minimising included, after which no further script is begun; none for
@@ -128,7 +127,7 @@ impl std::fmt::Debug for Plan<'_> {
 
 impl<'a> Plan<'a> {
     /// A hunt that nothing bounds but its seeds.
-    pub fn new(limit: Duration, pool: &'a rayon::ThreadPool) -> Self {
+    pub(crate) fn new(limit: Duration, pool: &'a rayon::ThreadPool) -> Self {
         let (scripts, heard) = (u64::MAX, &|_: &[Testimony]| {});
         Plan {
             scripts,
@@ -153,7 +152,7 @@ impl<'a> Plan<'a> {
 /// Where a hunt is: all before it is counted, and nothing after it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Position {
+pub(crate) struct Position {
     /// How often all seeds have had their turns.
     pub round: u32,
     /// The first turn of the step, in which several seeds have theirs.
@@ -178,7 +177,7 @@ impl Position {
 
 /// What a hunt has come to, and where it is: one that was stopped goes on from there.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     /// What it has come to.
     pub tally: Tally,
     /// Where it is.
@@ -188,7 +187,7 @@ pub struct State {
 /// Why a hunt is over.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Ended {
+pub(crate) enum Ended {
     /// No seed gives any more scripts.
     Seeds,
     /// As many scripts as were wanted have been asked about.
@@ -206,7 +205,7 @@ pub enum Ended {
 
 /// What came of keeping a finding.
 #[derive(Clone, Debug, Default)]
-pub struct Kept {
+pub(crate) struct Kept {
     /// CPU seconds of solvers that it took.
     pub seconds: f64,
     /// A failure of this program itself on the way.
@@ -214,7 +213,7 @@ pub struct Kept {
 }
 
 /// Who keeps what a hunt finds.
-pub trait Keeper<E> {
+pub(crate) trait Keeper<E> {
     /// Keeps a finding of the script at hand; minimising may take what is `left` of the budget.
     ///
     /// # Errors

@@ -13,25 +13,25 @@ use msf_support::markdown::Table;
 use msf_support::number::counted;
 
 /// The names in a hunt's folder.
-pub mod names {
+pub(crate) mod names {
     /// The numbers and the list of defects.
-    pub const HUNT: &str = "hunt.json";
+    pub(crate) const HUNT: &str = "hunt.json";
     /// What was asked for: all that a hunt needs to go on.
-    pub const CONFIG: &str = "hunt.toml";
+    pub(crate) const CONFIG: &str = "hunt.toml";
     /// `NNN`, a folder for each defect.
-    pub const FINDINGS: &str = "findings";
+    pub(crate) const FINDINGS: &str = "findings";
     /// A finding with what each solver said, in its folder.
     pub(crate) const FINDING_JSON: &str = "finding.json";
     /// Reports on solvers that only verify answers in the hunt of a run.
     pub(crate) const HELPERS: &str = "helpers";
     /// A defect's report.
-    pub const REPORT: &str = "finding.md";
+    pub(crate) const REPORT: &str = "finding.md";
     /// The findings by kind, logic and number of options, as tables.
-    pub const TABLES: &str = "tables.md";
+    pub(crate) const TABLES: &str = "tables.md";
     /// A defect's script as it was found.
-    pub const SCRIPT: &str = "instance.smt2";
+    pub(crate) const SCRIPT: &str = "instance.smt2";
     /// A defect's smallest script.
-    pub const REDUCED: &str = "reduced.smt2";
+    pub(crate) const REDUCED: &str = "reduced.smt2";
 }
 
 /// The most answers that contradict the status of a seed that are printed.
@@ -39,7 +39,7 @@ const SHOWN_AGAINST_STATUS: usize = 5;
 
 /// What a hunt came to, as `hunt.json` says it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Outcome {
+pub(crate) struct Outcome {
     /// Whether it came to its end: no interrupt, no failure.
     #[serde(default)]
     pub complete: bool,
@@ -65,7 +65,7 @@ pub struct Outcome {
 /// What is known to show a defect: a finding of the same kind and place, of the same solvers, made
 /// of the same seed, is a repetition of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Seen {
+pub(crate) struct Seen {
     /// The defect's number.
     pub defect: String,
     /// The kind, as it was found.
@@ -78,7 +78,7 @@ pub struct Seen {
 
 /// A defect of a hunt.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Defect {
+pub(crate) struct Defect {
     /// Its folder's name.
     pub number: String,
     /// Its kind, as the smallest script shows it.
@@ -138,7 +138,7 @@ pub struct Defect {
 
 impl Outcome {
     /// The files worth opening in the hunt's folder `out`: each defect's report, then the numbers.
-    pub fn pages(&self, out: &Path) -> Vec<PathBuf> {
+    pub(crate) fn pages(&self, out: &Path) -> Vec<PathBuf> {
         let report =
             |defect: &Defect| out.join(names::FINDINGS).join(&defect.number).join(names::REPORT);
         self.defects.iter().map(report).chain([out.join(names::HUNT)]).collect()
@@ -175,19 +175,19 @@ impl Outcome {
     }
 
     /// The first defect that was found as one of this kind, or is one.
-    pub fn first(&self, kind: FindingKind) -> Option<&Defect> {
+    pub(crate) fn first(&self, kind: FindingKind) -> Option<&Defect> {
         self.defects.iter().find(|defect| defect.found_as == Some(kind) || defect.kind == kind)
     }
 
     /// How many wrong answers, wrong models and crashes there are that are probably none of the
     /// others.
-    pub fn wrong_answers(&self) -> usize {
+    pub(crate) fn wrong_answers(&self) -> usize {
         self.defects.iter().filter(|defect| defect.like.is_none() && defect.kind.is_wrong()).count()
     }
 
     /// How many findings there are of which nobody is wrong for certain, that are probably none of
     /// the others.
-    pub fn other_findings(&self) -> usize {
+    pub(crate) fn other_findings(&self) -> usize {
         self.defects
             .iter()
             .filter(|defect| defect.like.is_none() && !defect.kind.is_wrong())
@@ -195,21 +195,21 @@ impl Outcome {
     }
 
     /// How many findings are probably the same as an earlier one.
-    pub fn alike_findings(&self) -> usize {
+    pub(crate) fn alike_findings(&self) -> usize {
         self.defects.iter().filter(|defect| defect.like.is_some()).count()
     }
 
     /// The solvers that are worth comparing on the findings: every configuration that is wrong, and
     /// of each program the first one by name, which is that without options if it took part.
     /// Tactics and sets of options make dozens of the others.
-    pub fn solvers_to_compare(&self) -> BTreeSet<&String> {
+    pub(crate) fn solvers_to_compare(&self) -> BTreeSet<&String> {
         let mut programs = BTreeSet::new();
         let firsts = self.tally.answers.keys().filter(|solver| programs.insert(program(solver)));
         firsts.chain(self.defects.iter().flat_map(|defect| &defect.solvers)).collect()
     }
 
     /// The table that is printed.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         let Tally {
             scripts,
             unsatisfied,
@@ -329,7 +329,7 @@ impl Defect {
     }
 
     /// Its folder, of the hunt in `folder`.
-    pub fn folder(&self, folder: &Path) -> PathBuf {
+    pub(crate) fn folder(&self, folder: &Path) -> PathBuf {
         folder.join(names::FINDINGS).join(&self.number)
     }
 }

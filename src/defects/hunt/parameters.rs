@@ -4,6 +4,6 @@ mod formulas;
 mod mutants;
 mod storm;
 
-pub use formulas::FormulaParameters;
-pub use mutants::MutantParameters;
-pub use storm::StormParameters;
+pub(crate) use formulas::FormulaParameters;
+pub(crate) use mutants::MutantParameters;
+pub(crate) use storm::StormParameters;

@@ -17,10 +17,7 @@ use msf_solvers::solver::profile::SolverSpec;
 /// seconds that asking took. `provers` are asked in the order of the number of their options, until
 /// more than `allowance` is spent. One that was not asked before must show the same twice: a
 /// finding that can be repeated is worth more than one with fewer options.
-///
-/// # Errors
-/// [`OracleError`] if a solver could not be run, or the user interrupted.
-pub fn plainest(
+pub(crate) fn plainest(
     found: &Found,
     provers: &[&dyn Prover],
     (limit, allowance): (Duration, Duration),
@@ -71,7 +68,7 @@ fn shown_by(found: &Found, guilty: &str, testimony: &Testimony) -> Option<Found>
 }
 
 /// With how many options a configuration is run, by its name.
-pub fn options(solver: &str) -> usize {
+pub(crate) fn options(solver: &str) -> usize {
     let is_one = |option: &&String| !likeness::is_likeness(option);
     SolverSpec::parse(solver).map_or(0, |spec| spec.options.iter().filter(is_one).count())
 }

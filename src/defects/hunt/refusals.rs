@@ -12,7 +12,7 @@ const NEARLY_ALL: f64 = 0.9;
 
 /// What one solver refused.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Refusals {
+pub(crate) struct Refusals {
     /// How many scripts.
     pub count: u64,
     /// What it said of the last of them.
@@ -21,7 +21,7 @@ pub struct Refusals {
 
 impl Tally {
     /// A line for each solver that refused nearly all of enough scripts, in its own words.
-    pub fn warnings(&self) -> Vec<String> {
+    pub(crate) fn warnings(&self) -> Vec<String> {
         let nearly_all = |solver: &str, count: u64| {
             let asked = self.asked_of(solver);
             asked >= LEAST && count as f64 > NEARLY_ALL * asked as f64
@@ -36,7 +36,7 @@ impl Tally {
     /// Why nothing was compared, in the solvers' own words, if refusals are the reason; `None` if
     /// something was compared, or found all the same, or the solvers took the scripts but decided
     /// none.
-    pub fn nothing_compared(&self) -> Option<String> {
+    pub(crate) fn nothing_compared(&self) -> Option<String> {
         let is_refused = self.scripts > 0 && self.refused as f64 > NEARLY_ALL * self.scripts as f64;
         (is_refused && self.judged == 0 && self.findings.is_empty()).then(|| {
             let lines: Vec<String> = self

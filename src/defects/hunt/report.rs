@@ -12,7 +12,7 @@ use msf_support::markdown::{Table, fenced, plain, plain_cell};
 
 /// The texts that a finding's page shows.
 #[derive(Clone, Copy, Debug)]
-pub struct Texts<'a> {
+pub(crate) struct Texts<'a> {
     /// The smallest script, as the solver that is wrong reads it.
     pub script: &'a str,
     /// The assignment that satisfies it, as a model; empty if there is none.
@@ -30,7 +30,7 @@ pub struct Texts<'a> {
 }
 
 /// The page.
-pub fn markdown(found: &Found, texts: &Texts<'_>) -> String {
+pub(crate) fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     let (case, finding) = (&found.case, texts.finding);
     let mut page = format!("# {}\n\n", plain(&finding.because));
     let _ = writeln!(

@@ -11,7 +11,7 @@ use crate::defects::oracle::OracleError;
 use msf_smt::smtlib::script::Script;
 
 /// The seeds that a hunt's scripts are made of.
-pub trait Seeds: Debug + Sync {
+pub(crate) trait Seeds: Debug + Sync {
     /// How many there are.
     fn count(&self) -> usize;
 
@@ -19,9 +19,6 @@ pub trait Seeds: Debug + Sync {
     fn name(&self, seed: usize) -> String;
 
     /// The script of one.
-    ///
-    /// # Errors
-    /// [`Unusable::Unreadable`].
     fn read(&self, seed: usize) -> Result<Script, Unusable>;
 }
 
@@ -42,7 +39,7 @@ impl Seeds for Vec<(String, Script)> {
 
 /// Why nothing is made of a seed.
 #[derive(Debug, thiserror::Error)]
-pub enum Unusable {
+pub(crate) enum Unusable {
     /// It is no script: why, with its name.
     #[error("{0}")]
     Unreadable(String),

@@ -5,7 +5,7 @@ use msf_smt::smtlib::parser::{ParseOptions, parse};
 
 /// The size of a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ScriptSize {
+pub(crate) struct ScriptSize {
     /// Bytes of its text.
     pub bytes: usize,
     /// Assertions.
@@ -16,7 +16,7 @@ pub struct ScriptSize {
 
 impl ScriptSize {
     /// The size of the script with this text; `None` if it is no script.
-    pub fn of(text: &str) -> Option<ScriptSize> {
+    pub(crate) fn of(text: &str) -> Option<ScriptSize> {
         let script = parse(text, "instance", &ParseOptions::default()).ok()?;
         Some(ScriptSize {
             bytes: text.len(),

@@ -19,7 +19,7 @@ use msf_support::random::{FuzzRng, chance, rng_for};
 
 /// A script to ask about.
 #[derive(Clone, Debug)]
-pub struct Case {
+pub(crate) struct Case {
     /// The seed's name.
     pub seed: String,
     /// Which script of the seed it is, from 1.
@@ -41,7 +41,7 @@ pub struct Case {
 
 impl Case {
     /// A script of which nothing is known.
-    pub fn open(seed: String, number: u32, script: Script) -> Case {
+    pub(crate) fn open(seed: String, number: u32, script: Script) -> Case {
         Case {
             seed,
             number,
@@ -55,7 +55,7 @@ impl Case {
     }
 
     /// A script that an assignment satisfies; that is made sure of.
-    pub fn satisfied(
+    pub(crate) fn satisfied(
         seed: String,
         number: u32,
         script: Script,
@@ -75,13 +75,13 @@ impl Case {
     }
 
     /// Whether its assignment satisfies it; `true` if it has none.
-    pub fn is_satisfied(&self) -> bool {
+    pub(crate) fn is_satisfied(&self) -> bool {
         self.satisfied
     }
 }
 
 /// What makes scripts.
-pub trait Source: Sync {
+pub(crate) trait Source: Sync {
     /// How many seeds there are.
     fn seeds(&self) -> usize;
 
@@ -105,13 +105,13 @@ pub trait Source: Sync {
 
 /// The seeds themselves, once each.
 #[derive(Debug)]
-pub struct Themselves<'a> {
+pub(crate) struct Themselves<'a> {
     seeds: &'a dyn Seeds,
 }
 
 impl<'a> Themselves<'a> {
     /// These seeds.
-    pub fn new(seeds: &'a dyn Seeds) -> Self {
+    pub(crate) fn new(seeds: &'a dyn Seeds) -> Self {
         Themselves { seeds }
     }
 }
@@ -154,7 +154,7 @@ impl Source for Themselves<'_> {
 
 /// How STORM is set.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct StormSettings {
+pub(crate) struct StormSettings {
     /// The bounds of depth and assertions.
     pub bounds: Bounds,
     /// The part of the scripts that ask several times.
@@ -166,7 +166,7 @@ pub struct StormSettings {
 }
 
 /// Scripts of one assignment, before the next seed's turn comes: a round.
-pub const SCRIPTS_A_ROUND: u32 = 10;
+pub(crate) const SCRIPTS_A_ROUND: u32 = 10;
 
 /// Further assignments that are tried in a round if no fragment's truth is known under its own.
 /// Whether the evaluator can decide a quantified formula depends on the assignment, and a round
@@ -178,18 +178,15 @@ const MOST_SCRIPTS: u32 = 1000;
 
 /// Who gives the first assignment of a seed, as a solver does in STORM's paper. It need not be a
 /// model: what holds under it is computed.
-pub trait FirstAssignment: Debug + Sync {
+pub(crate) trait FirstAssignment: Debug + Sync {
     /// An assignment for a script, if there is one, and how many CPU seconds of solvers it took.
-    ///
-    /// # Errors
-    /// [`OracleError`] if a solver could not be run.
     fn of(&self, script: &Script) -> Result<(Option<Interpretation>, f64), OracleError>;
 }
 
 /// STORM's scripts: each round has an assignment of its own, of which the first is inclined to
 /// satisfy the seed, the second is any, the third is inclined to refute it, and so on.
 #[derive(Debug)]
-pub struct Storm<'a> {
+pub(crate) struct Storm<'a> {
     pub(crate) seeds: &'a dyn Seeds,
     settings: StormSettings,
     first: Option<&'a dyn FirstAssignment>,
@@ -199,13 +196,13 @@ pub struct Storm<'a> {
 
 impl<'a> Storm<'a> {
     /// STORM on these seeds; those that [`prepared`] does not take give nothing.
-    pub fn new(seeds: &'a dyn Seeds, settings: StormSettings) -> Self {
+    pub(crate) fn new(seeds: &'a dyn Seeds, settings: StormSettings) -> Self {
         Storm { seeds, settings, first: None, prepared: Prepared::new() }
     }
 
     /// The same, with first assignments from somebody.
     #[must_use]
-    pub fn with_first(self, first: &'a dyn FirstAssignment) -> Self {
+    pub(crate) fn with_first(self, first: &'a dyn FirstAssignment) -> Self {
         Storm { first: Some(first), ..self }
     }
 

@@ -18,7 +18,7 @@ impl Outcome {
     /// The tables, in Markdown. Of findings that are probably the same, the one with the fewest
     /// options counts, if it can be repeated; one of several solvers counts for each, and once in
     /// all.
-    pub fn tables(&self) -> String {
+    pub(crate) fn tables(&self) -> String {
         let mut groups: BTreeMap<&str, &Defect> = BTreeMap::new();
         for defect in self.defects.iter().filter(|each| !each.once && !each.unfinished) {
             let first =

@@ -24,7 +24,7 @@ pub(super) const NO_LOGIC: &str = "none given";
 /// What a hunt came to.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Tally {
+pub(crate) struct Tally {
     /// Scripts that were made and asked about.
     #[serde(rename = "instances")]
     pub scripts: u64,
@@ -76,7 +76,7 @@ pub struct Tally {
 
 /// A script on which this program itself failed.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct InternalError {
+pub(crate) struct InternalError {
     /// The seed's name.
     pub seed: String,
     /// The script of that seed; 0 if it failed to make one.
@@ -90,12 +90,12 @@ pub struct InternalError {
 
 impl InternalError {
     /// A failure on a seed, before there was a script of it.
-    pub fn on_seed(seed: String, message: String) -> Self {
+    pub(crate) fn on_seed(seed: String, message: String) -> Self {
         InternalError { seed, script_number: 0, message, script: String::new() }
     }
 
     /// A failure on a case.
-    pub fn on(case: &Case, message: String) -> Self {
+    pub(crate) fn on(case: &Case, message: String) -> Self {
         // This dialect spells everything.
         let script = case.script.to_text(Dialect::SmtLib26).unwrap_or_default();
         InternalError { seed: case.seed.clone(), script_number: case.number, message, script }
@@ -104,7 +104,7 @@ impl InternalError {
 
 impl Case {
     /// The answers that contradict what the seed says of itself, a line each.
-    pub fn against_status(&self, testimonies: &[Testimony]) -> Vec<String> {
+    pub(crate) fn against_status(&self, testimonies: &[Testimony]) -> Vec<String> {
         let Some(status) = &self.status else { return Vec::new() };
         let differs =
             |each: &&Testimony| each.timed.answer.is_solved() && each.timed.answer.name() != status;
@@ -122,13 +122,13 @@ impl Case {
 
 impl Tally {
     /// CPU time of solvers that was spent, minimising included.
-    pub fn spent(&self) -> Duration {
+    pub(crate) fn spent(&self) -> Duration {
         Duration::try_from_secs_f64(self.solver_seconds + self.minimising_seconds)
             .unwrap_or(Duration::MAX)
     }
 
     /// Why the first seeds that give nothing do not, a line each, and how many more there are.
-    pub fn reasons(&self) -> String {
+    pub(crate) fn reasons(&self) -> String {
         let mut lines: Vec<String> =
             self.left_out.iter().map(|line| format!("  {line}\n")).collect();
         let all = self.unreadable_seeds + self.unfit_seeds;

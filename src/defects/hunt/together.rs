@@ -17,9 +17,6 @@ use msf_solvers::solver::process::Interrupt;
 
 /// What was heard of scripts that all provers agree on; none of the others. With it, the CPU
 /// seconds of all runs.
-///
-/// # Errors
-/// [`OracleError`] if a solver could not be run, or the user interrupted.
 pub(super) fn agreed(
     cases: &[Case],
     provers: &[&dyn Prover],

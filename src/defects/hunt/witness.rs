@@ -20,7 +20,7 @@ const MOST_VALUES: usize = 12;
 
 /// An assignment that satisfies a script, and the script's declarations.
 #[derive(Clone, Debug)]
-pub struct Witness {
+pub(crate) struct Witness {
     interpretation: Interpretation,
     declarations: Vec<Declaration>,
 }
@@ -34,7 +34,7 @@ enum Choice {
 impl Witness {
     /// The witness that `interpretation`, completed by default values, is for `script`; `None` if
     /// it is none.
-    pub fn of(script: &Script, interpretation: &Interpretation) -> Option<Witness> {
+    pub(crate) fn of(script: &Script, interpretation: &Interpretation) -> Option<Witness> {
         let declarations = script.declarations().cloned().collect();
         let mut interpretation = interpretation.clone();
         if worth(script, &interpretation, Limits::default()) != ModelVerdict::Satisfies {
@@ -46,7 +46,7 @@ impl Witness {
     }
 
     /// A witness for a smaller form of the script, if one is found.
-    pub fn carried_to(&self, script: &Script) -> Option<Witness> {
+    pub(crate) fn carried_to(&self, script: &Script) -> Option<Witness> {
         let declarations: Vec<Declaration> = script.declarations().cloned().collect();
         let unknown: Vec<&Declaration> =
             declarations.iter().filter(|each| !self.declarations.contains(each)).collect();
@@ -101,7 +101,7 @@ impl Witness {
     }
 
     /// The assignment as a model is printed.
-    pub fn model(&self) -> String {
+    pub(crate) fn model(&self) -> String {
         write(&self.interpretation, &self.declarations)
     }
 }

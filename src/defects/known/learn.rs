@@ -25,10 +25,10 @@ use msf_smt::smtlib::term::{Head, TermId, Terms};
 use msf_support::random::{FuzzRng, between};
 
 /// Whether the target is slow on a script.
-pub type IsSlow<'a> = &'a mut dyn FnMut(&Script) -> Result<bool, OracleError>;
+pub(super) type IsSlow<'a> = &'a mut dyn FnMut(&Script) -> Result<bool, OracleError>;
 
 /// Fresh scripts on which a pattern has to prove itself.
-pub const SAMPLES: u32 = 20;
+pub(super) const SAMPLES: u32 = 20;
 /// Where the target is slow on all of the first scripts, so many decide. Quick ones cost nothing,
 /// and all are tried.
 const FIRST_SAMPLES: u32 = 6;
@@ -43,7 +43,7 @@ const MOST_APPLICATIONS: usize = 12;
 
 /// What was learned from a core.
 #[derive(Clone, Debug, Default)]
-pub struct Lesson {
+pub(crate) struct Lesson {
     /// The pattern that proved itself; none if none did.
     pub pattern: Option<Trial>,
     /// Those that were too general, in the order in which they were tried.
@@ -52,7 +52,7 @@ pub struct Lesson {
 
 /// A pattern, and how it did on fresh scripts that contain it.
 #[derive(Clone, Debug)]
-pub struct Trial {
+pub(crate) struct Trial {
     /// The pattern.
     pub pattern: Pattern,
     /// Scripts on which the target is slow.
@@ -63,7 +63,7 @@ pub struct Trial {
 
 impl Trial {
     /// Whether the target is slow on half of the scripts at least.
-    pub fn is_passed(&self) -> bool {
+    pub(crate) fn is_passed(&self) -> bool {
         self.tried > 0 && 2 * self.slow >= self.tried
     }
 }
@@ -72,7 +72,7 @@ impl Trial {
 ///
 /// # Errors
 /// Those of `is_slow`.
-pub fn try_out(
+pub(super) fn try_out(
     pattern: &Pattern,
     fragment: &Fragment,
     rng: &mut FuzzRng,
@@ -133,7 +133,7 @@ fn in_logic_of(core: &Script, fragment: &Fragment) -> Fragment {
 ///
 /// # Errors
 /// Those of `is_slow`.
-pub fn learn(
+pub(crate) fn learn(
     core: &Script,
     name: &str,
     (fragment, others): (&Fragment, Option<&[&Script]>),

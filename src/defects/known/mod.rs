@@ -21,8 +21,8 @@ mod text;
 mod whole;
 mod wider;
 
-pub use learn::{IsSlow, Lesson, SAMPLES, Trial, learn, try_out};
-pub use modulo::{Modulo, neutralised};
-pub use pattern::{Neutralised, Numbers, Pattern, PlaceholderKind};
-pub use text::{PatternError, read, section, write};
+pub(crate) use learn::{Lesson, Trial, learn};
+pub(crate) use modulo::{Modulo, neutralised};
+pub(crate) use pattern::{Numbers, Pattern};
+pub(crate) use text::{PatternError, read, section, write};
 pub(crate) use whole::of_whole;

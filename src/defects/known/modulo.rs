@@ -10,8 +10,7 @@ use msf_solvers::solver::process::Interrupt;
 /// A property that counts only where none of the patterns occurs. Without it a reduction of two
 /// defects always ends at the simpler one.
 #[derive(Clone, Copy)]
-#[expect(missing_debug_implementations, reason = "a property has none")]
-pub struct Modulo<'a> {
+pub(crate) struct Modulo<'a> {
     /// The property.
     pub property: &'a dyn Property,
     /// What is known.
@@ -54,7 +53,7 @@ impl Property for Modulo<'_> {
 
 /// The script without any of the patterns, up to their numbers if those are free, and how many
 /// terms of it each replaced; `None` if none fits.
-pub fn neutralised<'p>(
+pub(crate) fn neutralised<'p>(
     script: &Script,
     known: &'p [Pattern],
     numbers: Numbers,

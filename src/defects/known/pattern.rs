@@ -18,7 +18,7 @@ const MOST_SIDES: usize = 4;
 
 /// What may stand at a place of a pattern.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum PlaceholderKind {
+pub(super) enum PlaceholderKind {
     /// Any term of the sort.
     Any,
     /// A term with a variable in it: a solver that evaluates what it knows is quick on a literal,
@@ -42,7 +42,7 @@ impl PlaceholderKind {
 /// What may stand for the numbers of a pattern: its literals, the indices of its operators, and
 /// those of its sorts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Numbers {
+pub(crate) enum Numbers {
     /// They themselves: the pattern *occurs*.
     Same,
     /// Any others, too: a literal of the sort at another width stands for a literal. The pattern is
@@ -52,7 +52,7 @@ pub enum Numbers {
 
 /// An application with places. Where the same place stands twice, the same term stands twice.
 #[derive(Clone, Debug)]
-pub struct Pattern {
+pub(crate) struct Pattern {
     /// What it is called.
     pub name: Symbol,
     /// The places by name; in `terms` they are bound variables, which have their sorts.
@@ -73,7 +73,7 @@ pub(super) type Bindings = FxHashMap<TermId, TermId>;
 
 /// A script in which a pattern does not occur any more.
 #[derive(Clone, Debug)]
-pub struct Neutralised {
+pub(crate) struct Neutralised {
     /// The script, with fresh variables where the pattern occurred, the same one for equal terms.
     pub script: Script,
     /// How many different terms were replaced.
@@ -162,13 +162,13 @@ impl Pattern {
 
     /// Whether it occurs in what the script asserts or assumes, outside what quantifiers and `let`
     /// bind.
-    pub fn occurs(&self, script: &Script) -> bool {
+    pub(crate) fn occurs(&self, script: &Script) -> bool {
         self.occurrences(script, Numbers::Same).next().is_some()
     }
 
     /// The script with a fresh variable of its sort for each term that the pattern fits, up to its
     /// numbers if those are free; `None` if it fits none.
-    pub fn neutralised(&self, script: &Script, numbers: Numbers) -> Option<Neutralised> {
+    pub(crate) fn neutralised(&self, script: &Script, numbers: Numbers) -> Option<Neutralised> {
         let found: Vec<TermId> = self.occurrences(script, numbers).collect();
         if found.is_empty() {
             return None;

@@ -31,7 +31,7 @@ const ATTRIBUTES: [(&str, PlaceholderKind); 2] =
 
 /// Why a text holds no patterns.
 #[derive(Debug, thiserror::Error)]
-pub enum PatternError {
+pub(crate) enum PatternError {
     /// It is no SMT-LIB script; says where and why.
     #[error(transparent)]
     Parse(#[from] parser::ParseError),
@@ -65,13 +65,13 @@ pub enum PatternError {
 }
 
 /// The text of patterns, which [`read`] reads.
-pub fn write(patterns: &[&Pattern]) -> String {
+pub(crate) fn write(patterns: &[&Pattern]) -> String {
     patterns.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n") + "\n"
 }
 
 /// The section of a report on a pattern with this text, and on how it did on fresh scripts; its
 /// last sentence is left open, for what else it explains.
-pub fn section(text: &str, slow: u32, tried: u32) -> String {
+pub(crate) fn section(text: &str, slow: u32, tried: u32) -> String {
     let of_scripts = if tried == 1 { "script" } else { "scripts" };
     format!(
         "\n## What is slow\n\n\
@@ -122,10 +122,7 @@ fn annotated(terms: &mut Terms, term: TermId, attribute: &str) -> TermId {
 }
 
 /// The patterns of a text, in its order.
-///
-/// # Errors
-/// [`PatternError`]
-pub fn read(text: &str, file: &str) -> Result<Vec<Pattern>, PatternError> {
+pub(crate) fn read(text: &str, file: &str) -> Result<Vec<Pattern>, PatternError> {
     let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
     let script = parser::parse(text, file, &options)?;
     let definitions = script.commands.iter().filter_map(|command| match command {

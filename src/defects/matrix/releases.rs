@@ -7,7 +7,7 @@ use super::{Matrix, Verdict, family};
 
 /// What one solver has of the defects.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Release {
+pub(crate) struct Release {
     /// Its name.
     pub solver: String,
     /// How many scripts it is bad on, by what it does.
@@ -20,14 +20,14 @@ pub struct Release {
 
 impl Release {
     /// How many scripts it is bad on.
-    pub fn total(&self) -> usize {
+    pub(crate) fn total(&self) -> usize {
         self.defects.values().sum()
     }
 }
 
 impl Matrix {
     /// What each solver has of the defects, in the order of the columns.
-    pub fn releases(&self) -> Vec<Release> {
+    pub(crate) fn releases(&self) -> Vec<Release> {
         let mut seen: BTreeMap<&str, BTreeSet<usize>> = BTreeMap::new();
         let mut releases = Vec::new();
         for (column, solver) in self.solvers.iter().enumerate() {
@@ -53,7 +53,7 @@ impl Matrix {
     }
 
     /// What solvers do on scripts on which they are bad, each once, in a fixed order.
-    pub fn kinds_of_defect(&self) -> Vec<Verdict> {
+    pub(crate) fn kinds_of_defect(&self) -> Vec<Verdict> {
         let bad = self.rows.iter().flat_map(|row| &row.cells).map(|cell| cell.verdict);
         let mut kinds: Vec<Verdict> =
             bad.filter(|verdict| verdict.is_bad(self.measure) == Some(true)).collect();
@@ -65,7 +65,7 @@ impl Matrix {
 
 impl Verdict {
     /// What a solver does that is judged so, as the heading of a column: `slow`, `wrong`.
-    pub fn heading(self) -> &'static str {
+    pub(crate) fn heading(self) -> &'static str {
         match self {
             Verdict::Answers => "answers",
             Verdict::Wrong => "wrong",

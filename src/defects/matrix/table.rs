@@ -21,7 +21,7 @@ fn describe_first_bad(row: &Row) -> String {
 
 impl Matrix {
     /// The table, in Markdown, and in words below it what changed where.
-    pub fn markdown(&self) -> String {
+    pub(crate) fn markdown(&self) -> String {
         let mut out = String::new();
         // A string cannot fail to be written to.
         let _ = self.write(&mut out);
@@ -29,7 +29,7 @@ impl Matrix {
     }
 
     /// A solver that is slow on some script, and one that answers it: the last of each.
-    pub fn slow_and_quick(&self) -> Option<(&str, &str)> {
+    pub(crate) fn slow_and_quick(&self) -> Option<(&str, &str)> {
         self.rows.iter().find_map(|row| {
             let last = |verdict| {
                 self.solvers.get(row.cells.iter().rposition(|cell| cell.verdict == verdict)?)

@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-pub use super::judge::thresholds::REFERENCE_SHARE;
+pub(crate) use super::judge::thresholds::REFERENCE_SHARE;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::{is_solved_as_recorded, ran_out};
 
 /// How a target fails to answer what the reference answers quickly.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Failing {
+pub(crate) enum Failing {
     /// It runs until time or memory is out: a performance defect.
     Slow,
     /// It says `unknown` before: a lack of completeness, which is recorded apart and not counted as
@@ -25,7 +25,7 @@ pub enum Failing {
 ///
 /// Running out of memory counts as slow: the script had no answer within the resources that it was
 /// given.
-pub fn failing(target: &Timed, limit: Duration) -> Option<Failing> {
+pub(crate) fn failing(target: &Timed, limit: Duration) -> Option<Failing> {
     if ran_out(target, limit) {
         Some(Failing::Slow)
     } else {
@@ -34,19 +34,19 @@ pub fn failing(target: &Timed, limit: Duration) -> Option<Failing> {
 }
 
 /// Whether the reference solved the script in at most a tenth of the limit's CPU time.
-pub fn is_quick(reference: &Timed, limit: Duration) -> bool {
+pub(crate) fn is_quick(reference: &Timed, limit: Duration) -> bool {
     is_quick_as_recorded(reference.answer.name(), reference.cpu_seconds, limit.as_secs_f64())
 }
 
 /// The same of a run as tables have it: the name of its result, its CPU seconds, and the limit in
 /// CPU seconds.
-pub fn is_quick_as_recorded(result: &str, cpu_seconds: f64, limit_seconds: f64) -> bool {
+pub(crate) fn is_quick_as_recorded(result: &str, cpu_seconds: f64, limit_seconds: f64) -> bool {
     is_solved_as_recorded(result) && cpu_seconds <= limit_seconds / f64::from(REFERENCE_SHARE)
 }
 
 /// Whether these two runs at `limit` make a candidate: the target gives no answer within the limit,
 /// and the reference does within a tenth of it.
-pub fn candidate(target: &Timed, reference: &Timed, limit: Duration) -> Option<Failing> {
+pub(crate) fn candidate(target: &Timed, reference: &Timed, limit: Duration) -> Option<Failing> {
     failing(target, limit).filter(|_| is_quick(reference, limit))
 }
 

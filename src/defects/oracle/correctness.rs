@@ -30,7 +30,7 @@ use msf_solvers::solver::profile::SolverSpec;
     clap::ValueEnum,
 )]
 #[serde(rename_all = "kebab-case")]
-pub enum FindingKind {
+pub(crate) enum FindingKind {
     /// `unsat`, although an assignment satisfies the script.
     RefutationUnsoundness,
     /// `sat` with an invalid model, where another solver says `unsat`.
@@ -47,7 +47,7 @@ pub enum FindingKind {
 
 impl FindingKind {
     /// The name in tables and folders: `refutation-unsoundness` and so on.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             FindingKind::RefutationUnsoundness => "refutation-unsoundness",
             FindingKind::SolutionUnsoundness => "solution-unsoundness",
@@ -60,7 +60,7 @@ impl FindingKind {
 
     /// Whether a solver is wrong for certain: not where nothing tells which of two it is, nor where
     /// one gives up.
-    pub fn is_wrong(self) -> bool {
+    pub(crate) fn is_wrong(self) -> bool {
         !matches!(self, FindingKind::Disagreement | FindingKind::Incompleteness)
     }
 }
@@ -73,7 +73,7 @@ impl fmt::Display for FindingKind {
 
 /// One defect of one solver on one script.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Finding {
+pub(crate) struct Finding {
     /// Its kind.
     pub kind: FindingKind,
     /// The solver that is wrong; of a disagreement those in the minority, or all that contradict
@@ -88,19 +88,19 @@ pub struct Finding {
 
 impl Finding {
     /// The solvers that it is about, without their options, each once.
-    pub fn programs(&self) -> Vec<String> {
+    pub(crate) fn programs(&self) -> Vec<String> {
         programs(&self.solvers)
     }
 
     /// The first line of the evidence: of a crash, its message.
-    pub fn message(&self) -> &str {
+    pub(crate) fn message(&self) -> &str {
         self.evidence.first().map_or("", String::as_str)
     }
 
     /// Whether another finding, on a smaller script, is the same one: the same solver is wrong in
     /// the same way. A wrong model is one whether another solver says `unsat` or nobody does; who
     /// is in the minority may change with the script.
-    pub fn is_like(&self, other: &Finding) -> bool {
+    pub(crate) fn is_like(&self, other: &Finding) -> bool {
         let is_of_model = |kind: FindingKind| {
             matches!(kind, FindingKind::InvalidModel | FindingKind::SolutionUnsoundness)
         };
@@ -118,20 +118,20 @@ impl Finding {
 }
 
 /// The program, with its version, of which this is a configuration.
-pub fn program(solver: &str) -> String {
+pub(crate) fn program(solver: &str) -> String {
     let without_options = |spec| SolverSpec { options: Vec::new(), ..spec }.to_string();
     SolverSpec::parse(solver).map_or_else(|_| solver.to_owned(), without_options)
 }
 
 /// The programs of these configurations, sorted, each once.
-pub fn programs(solvers: &[String]) -> Vec<String> {
+pub(crate) fn programs(solvers: &[String]) -> Vec<String> {
     let programs: BTreeSet<String> = solvers.iter().map(|solver| program(solver)).collect();
     programs.into_iter().collect()
 }
 
 /// What is known of a script before anybody is asked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Truth {
+pub(crate) enum Truth {
     /// Nothing.
     Unknown,
     /// An assignment satisfies it, at every question.
@@ -166,7 +166,7 @@ const DECIDABLE: &[&str] = &[
 const LIMITS: [&str; 5] = ["limit", "resource", "cancel", "interrupt", "max-conflicts"];
 
 /// Accuses the solvers that are wrong about a script of this logic.
-pub fn judge(truth: Truth, logic: Option<&str>, testimonies: &[Testimony]) -> Vec<Finding> {
+pub(crate) fn judge(truth: Truth, logic: Option<&str>, testimonies: &[Testimony]) -> Vec<Finding> {
     let mut findings = Vec::new();
     let proof = proof_of_sat(truth, testimonies);
     for testimony in testimonies {

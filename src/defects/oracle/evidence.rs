@@ -6,7 +6,7 @@ use super::machine::Machine;
 
 /// A script as one of the solvers reads it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct PrintedScript {
+pub(crate) struct PrintedScript {
     /// The dialect's name: `smtlib-2.5`.
     pub dialect: String,
     /// The script.

@@ -8,7 +8,7 @@ use msf_support::number::counted;
 
 /// A machine: processor, cores, operating system.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Machine {
+pub(crate) struct Machine {
     /// The processor's model name.
     pub processor: String,
     /// Cores that this process may use.
@@ -19,7 +19,7 @@ pub struct Machine {
 
 impl Machine {
     /// This machine. What the system does not tell is `unknown`.
-    pub fn this() -> Machine {
+    pub(crate) fn this() -> Machine {
         Machine {
             processor: field_of("/proc/cpuinfo", "model name", ':').unwrap_or_else(unknown),
             cores: msf_support::threads::cores().get(),

@@ -11,14 +11,14 @@ use msf_solvers::solver::profile::ModelQuestion;
 
 /// A model: the value of each declared constant, as the reference spells both.
 #[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
-pub struct Model {
+pub(crate) struct Model {
     /// Names and values, in the order of their declaration.
     pub values: Vec<(String, String)>,
 }
 
 /// The script that asks for the values of all declared constants; `None` if there are none, or if
 /// it declares functions, whose interpretation no list of values can hold.
-pub fn asking_for_values(script: &Script) -> Option<Script> {
+pub(crate) fn asking_for_values(script: &Script) -> Option<Script> {
     if has_unread_query(script)
         || script.declarations().any(|declaration| !declaration.parameters.is_empty())
     {
@@ -101,7 +101,7 @@ const OPTIONS_OF_OUTPUT: [&str; 5] = [
 ];
 
 /// Whether a command asks whether the assertions hold, Z3's form with a tactic included.
-pub fn is_question(command: &Command) -> bool {
+pub(crate) fn is_question(command: &Command) -> bool {
     command.is_query()
 }
 
@@ -155,7 +155,7 @@ pub(super) fn is_option_of_solver(command: &Command) -> bool {
 /// Removes what prints something that is no answer to a question: `(get-model)`, `(echo …)`, and
 /// what ends the script. A solver that refuses such a command would seem to refuse the script.
 /// Options of the script's own stay, but for those that decide what is printed.
-pub fn remove_printing(script: &mut Script) {
+pub(crate) fn remove_printing(script: &mut Script) {
     let needs_models = blocks_models(script);
     remove_printing_but(script, |command| {
         needs_models && command.is_other("set-option :produce-models")
@@ -189,7 +189,7 @@ fn remove_printing_but(script: &mut Script, stays: impl Fn(&Command) -> bool) {
 
 /// The script as every solver takes it: without options, which belong to one solver, and with the
 /// standard's question in place of one with a tactic. `None` if it has neither.
-pub fn without_own_options(script: &Script) -> Option<Script> {
+pub(crate) fn without_own_options(script: &Script) -> Option<Script> {
     let mut plain = script.clone();
     // This option decides what `pop` and `reset-assertions` forget.
     plain.commands.retain(|command| {
@@ -208,7 +208,7 @@ pub fn without_own_options(script: &Script) -> Option<Script> {
 /// and would be asked something else. A single question stands at the end, so that all that is
 /// asked of the script is about all its assertions.
 #[must_use]
-pub fn questions_only(script: &Script) -> Script {
+pub(crate) fn questions_only(script: &Script) -> Script {
     let mut script = script.clone();
     remove_printing(&mut script);
     let is_remark = |command: &Command| {
@@ -259,14 +259,14 @@ pub(crate) fn remove_options_of_meaning(script: &mut Script) {
 }
 
 /// The script that asks for a model at its end, as SMT-LIB has it; `None` as [`asking_as`].
-pub fn asking_for_model(script: &Script) -> Option<Script> {
+pub(crate) fn asking_for_model(script: &Script) -> Option<Script> {
     asking_as(script, &ModelQuestion::default())
 }
 
 /// The script that asks for a model at its end, as a solver is asked; `None` if it asks more than
 /// one question, or forgets assertions, or the solver prints no model. The script's own options
 /// stay.
-pub fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> {
+pub(crate) fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> {
     let assumes = |command: &Command| matches!(command, Command::CheckSatAssuming(_));
     let questions = script.commands.iter().filter(|command| is_question(command)).count();
     if !how.can_be_asked()
@@ -306,7 +306,7 @@ fn single_question(script: &Script) -> Script {
 impl Model {
     /// Reads the answer to `get-value` out of a solver's output, `sat` and then `((name value) …)`.
     /// `None` if it is not there.
-    pub fn read(output: &str) -> Option<Model> {
+    pub(crate) fn read(output: &str) -> Option<Model> {
         let list = output.trim_start().strip_prefix("sat")?.trim_start();
         let values = children(list)?.into_iter().map(|pair| match children(pair)?.as_slice() {
             [name, value] => Some(((*name).to_owned(), (*value).to_owned())),
@@ -321,7 +321,7 @@ impl Model {
     ///
     /// # Errors
     /// A message if the values cannot be read in that dialect.
-    pub fn asserted(&self, script: &Script, dialect: Dialect) -> Result<Script, String> {
+    pub(crate) fn asserted(&self, script: &Script, dialect: Dialect) -> Result<Script, String> {
         let mut with_values = single_question(script);
         let question = with_values.commands.pop();
         for (name, value) in &self.values {

@@ -23,7 +23,7 @@ use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
 pub(super) use ledger::Ledger;
-pub use ledger::{RunRow, Step};
+pub(crate) use ledger::{RunRow, Step};
 
 use super::OracleError;
 use super::candidate::{Failing, REFERENCE_SHARE, is_quick};
@@ -36,11 +36,10 @@ use super::verification::{Contradiction, Verification, Verified, Verifiers};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
-use msf_solvers::solver::process::Interrupt;
 
 /// How much is asked of a confirmation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct ConfirmSettings {
+pub(crate) struct ConfirmSettings {
     /// CPU time in which the target must fail to answer. The paper takes 2,400 s.
     pub confirm_limit: Duration,
     /// CPU time of each run of the seed profile: the limit of the search.
@@ -56,7 +55,7 @@ pub struct ConfirmSettings {
 impl ConfirmSettings {
     /// Three runs at `confirm_limit`, ten seeds at `search_limit`; verifiers get as much as the
     /// reference, and at least the search limit.
-    pub fn new(confirm_limit: Duration, search_limit: Duration) -> Self {
+    pub(crate) fn new(confirm_limit: Duration, search_limit: Duration) -> Self {
         let verify_limit = search_limit.max(confirm_limit / REFERENCE_SHARE);
         ConfirmSettings { confirm_limit, search_limit, verify_limit, runs: 3, seeds: PROFILE_SEEDS }
     }
@@ -66,14 +65,14 @@ impl ConfirmSettings {
     }
 
     /// The runs of a confirmation that succeeds with the first verifier.
-    pub fn usual_runs(&self) -> u32 {
+    pub(crate) fn usual_runs(&self) -> u32 {
         2 * self.runs + 1 + self.seeds
     }
 }
 
 /// A confirmed performance defect and its evidence.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Confirmed {
+pub(crate) struct Confirmed {
     /// The solver under test, as the user names it.
     pub target: String,
     /// The solver that is quick.
@@ -152,7 +151,7 @@ impl Confirmed {
 /// Why a candidate is not a confirmed performance defect.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
-pub enum Reason {
+pub(crate) enum Reason {
     /// The reference did not solve the script within its limit, which is usually a tenth of the
     /// search limit.
     #[error("the reference is not quick: {0}")]
@@ -170,7 +169,7 @@ pub enum Reason {
 
 /// A candidate that was not confirmed.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct NotConfirmed {
+pub(crate) struct NotConfirmed {
     /// Why not.
     pub reason: Reason,
     /// All runs up to there.
@@ -182,7 +181,7 @@ pub struct NotConfirmed {
 /// What a confirmation came to.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// A performance defect.
     Confirmed(Box<Confirmed>),
     /// Not one.
@@ -191,7 +190,7 @@ pub enum Verdict {
 
 /// The solvers of a confirmation, and how much is asked of it.
 #[derive(Clone, Copy, Debug)]
-pub struct Confirmation<'a> {
+pub(crate) struct Confirmation<'a> {
     /// The solver under test.
     pub target: &'a dyn Prover,
     /// The solver that is quick.
@@ -209,9 +208,6 @@ pub struct Confirmation<'a> {
 impl Confirmation<'_> {
     /// Confirms one candidate, the cheap questions first. Each finished run goes to `on_run` at
     /// once; what `known` holds of an interrupted confirmation of the same script is not run again.
-    ///
-    /// # Errors
-    /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub(crate) fn confirm(
         &self,
         script: &Script,

@@ -9,14 +9,14 @@ use super::candidate::{Failing, failing};
 use msf_solvers::evaluate::evaluation::Timed;
 
 /// How many random seeds a profile tries: 1 to 10, because 0 is Z3's default.
-pub const PROFILE_SEEDS: u32 = 10;
+pub(crate) const PROFILE_SEEDS: u32 = 10;
 /// How many of ten seeds must agree for a defect to be called after them.
 const STABLE_TENTHS: usize = 9;
 
 /// What a profile says in one word.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Stability {
+pub(crate) enum Stability {
     /// No answer on at least nine of ten seeds, and mostly because time ran out.
     Stable,
     /// Some seeds answer.
@@ -29,7 +29,7 @@ impl Stability {}
 
 /// The target over several random seeds at the search limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct SeedProfile {
+pub(crate) struct SeedProfile {
     /// Seeds that were tried.
     pub seeds: usize,
     /// Seeds on which time or memory ran out.
@@ -44,7 +44,10 @@ pub struct SeedProfile {
 
 impl SeedProfile {
     /// The profile of these runs at `limit`, one per seed.
-    pub fn of<'a>(runs: impl IntoIterator<Item = &'a Timed>, limit: Duration) -> SeedProfile {
+    pub(crate) fn of<'a>(
+        runs: impl IntoIterator<Item = &'a Timed>,
+        limit: Duration,
+    ) -> SeedProfile {
         let (mut seeds, mut slow, mut gave_up, mut answered) = (0, 0, 0, 0);
         for run in runs {
             seeds += 1;

@@ -7,7 +7,7 @@ use std::fmt;
 use std::path::Path;
 use std::time::Duration;
 
-pub use installed::InstalledProver;
+pub(crate) use installed::InstalledProver;
 use serde::{Deserialize, Serialize};
 
 use super::model::{asking_for_model, without_own_options};
@@ -20,7 +20,7 @@ use msf_solvers::solver::process::{Interrupt, ProcessError};
 /// What keeps an oracle from its verdict: our own fault or the user's wish, never a solver's
 /// failure.
 #[derive(Debug, thiserror::Error)]
-pub enum OracleError {
+pub(crate) enum OracleError {
     /// The user interrupted; what is finished has been delivered.
     #[error("interrupted")]
     Interrupted,
@@ -36,7 +36,7 @@ pub(crate) fn no_thread(source: std::io::Error) -> OracleError {
 
 /// A script to be decided.
 #[derive(Clone, Copy, Debug)]
-pub struct Question<'a> {
+pub(crate) struct Question<'a> {
     /// The script.
     pub script: &'a Script,
     /// The solver's random seed; `None` leaves its default.
@@ -56,7 +56,7 @@ impl<'a> Question<'a> {
 
 /// What came of a question.
 #[derive(Clone, Debug)]
-pub struct Reply {
+pub(crate) struct Reply {
     /// The answer and what it cost.
     pub timed: Timed,
     /// The command line, with the solver's path shortened to the program's name.
@@ -69,7 +69,7 @@ pub struct Reply {
 /// away.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Form {
+pub(crate) struct Form {
     /// The script's own options were left away, and `(check-sat)` stood in place of a question with
     /// a tactic.
     pub plain: bool,
@@ -79,7 +79,7 @@ pub struct Form {
 
 impl Form {
     /// `script` in this form, without the question for a model.
-    pub fn of(self, script: &Script) -> Cow<'_, Script> {
+    pub(crate) fn of(self, script: &Script) -> Cow<'_, Script> {
         let plain = if self.plain { without_own_options(script) } else { None };
         plain.map_or(Cow::Borrowed(script), Cow::Owned)
     }
@@ -87,7 +87,7 @@ impl Form {
 
 /// What came of asking about a script and for its model.
 #[derive(Clone, Debug)]
-pub struct ModelReply {
+pub(crate) struct ModelReply {
     /// The reply that counts.
     pub reply: Reply,
     /// What it is the reply to.
@@ -96,7 +96,7 @@ pub struct ModelReply {
 
 /// What came of asking about several scripts in one process.
 #[derive(Clone, Debug)]
-pub struct Together {
+pub(crate) struct Together {
     /// The answer to each script; none where that is not known.
     pub answers: Vec<Option<Answer>>,
     /// CPU seconds of all.
@@ -104,7 +104,7 @@ pub struct Together {
 }
 
 /// A solver that can be asked.
-pub trait Prover: fmt::Debug + Sync {
+pub(crate) trait Prover: fmt::Debug + Sync {
     /// The solver's name, as the user names it: `z3str3@4.8.10`.
     fn name(&self) -> &str;
 
@@ -131,16 +131,10 @@ pub trait Prover: fmt::Debug + Sync {
 
     /// Asks once. A script that cannot be written in the solver's dialect is answered
     /// `Unsupported`.
-    ///
-    /// # Errors
-    /// [`OracleError`] if the solver could not be run, or the user interrupted.
     fn ask(&self, question: &Question<'_>, interrupt: &Interrupt) -> Result<Reply, OracleError>;
 
     /// Asks about several scripts in as few processes as the solver can be asked in, without
     /// models. What is not answered with `sat`, `unsat` or `unknown` has no answer here.
-    ///
-    /// # Errors
-    /// [`OracleError`] if the solver could not be run, or the user interrupted.
     fn ask_together(
         &self,
         scripts: &[&Script],
@@ -159,9 +153,6 @@ pub trait Prover: fmt::Debug + Sync {
     /// Asks about the script, and for its model, if the script asks one question only. What the
     /// solver refuses of that, but not of the script, does not count: the answer stands, and the
     /// output then holds no model.
-    ///
-    /// # Errors
-    /// As [`Prover::ask`].
     fn ask_for_model(
         &self,
         script: &Script,

@@ -10,7 +10,7 @@ use msf_solvers::solver::answer::Answer;
 /// Why a script is worth a hunt, the strongest reason first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Suspicion {
+pub(crate) enum Suspicion {
     /// A solver crashed.
     Crash,
     /// One says `sat`, the other `unsat`.
@@ -23,7 +23,7 @@ pub enum Suspicion {
 
 impl Suspicion {
     /// What these answers of target and reference to one script raise, the strongest suspicion.
-    pub fn of(target: &Answer, reference: &Answer) -> Option<Suspicion> {
+    pub(crate) fn of(target: &Answer, reference: &Answer) -> Option<Suspicion> {
         let either = |is: fn(&Answer) -> bool| is(target) || is(reference);
         if either(|answer| matches!(answer, Answer::Crash(_))) {
             Some(Suspicion::Crash)
@@ -37,7 +37,7 @@ impl Suspicion {
     }
 
     /// The word for it in tables.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Suspicion::Crash => "crash",
             Suspicion::Contradiction => "contradiction",

@@ -19,7 +19,7 @@ const MOST_PRINTED: usize = 1000;
 
 /// What one solver says about one script.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Testimony {
+pub(crate) struct Testimony {
     /// The solver, as the user names it.
     pub solver: String,
     /// What it says its version is.
@@ -54,7 +54,7 @@ pub struct Testimony {
 
 /// On which question a solver crashes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum CrashOn {
+pub(crate) enum CrashOn {
     /// The script itself.
     Script,
     /// The script with the question for a model, and not without it.
@@ -86,17 +86,14 @@ impl Testimony {
     }
 
     /// What `prover` answered to a script among others, without a model, in so many CPU seconds.
-    pub fn in_passing(prover: &dyn Prover, answer: Answer, cpu_seconds: f64) -> Testimony {
+    pub(crate) fn in_passing(prover: &dyn Prover, answer: Answer, cpu_seconds: f64) -> Testimony {
         let answers = vec![answer.name().to_owned()];
         let timed = Timed { answer, cpu_seconds, wall_seconds: 0.0, peak_memory_bytes: 0 };
         Testimony { answers, ..Testimony::new(prover, timed) }
     }
 
     /// Asks `prover` about `script`, with this CPU time for each run.
-    ///
-    /// # Errors
-    /// [`OracleError`] if the solver could not be run, or the user interrupted.
-    pub fn of(
+    pub(crate) fn of(
         prover: &dyn Prover,
         script: &Script,
         limit: Duration,
@@ -176,7 +173,7 @@ impl Testimony {
     }
 
     /// The message of a crash, and what was asked when it came.
-    pub fn crash(&self) -> Option<(&str, CrashOn)> {
+    pub(crate) fn crash(&self) -> Option<(&str, CrashOn)> {
         match (&self.timed.answer, &self.own_check) {
             (Answer::Crash(message), _) if self.crashed_once.is_some() => {
                 Some((message, CrashOn::Once))
@@ -189,13 +186,13 @@ impl Testimony {
     }
 
     /// CPU seconds of all runs.
-    pub fn seconds(&self) -> f64 {
+    pub(crate) fn seconds(&self) -> f64 {
         self.timed.cpu_seconds + self.check_seconds
     }
 
     /// Whether the solver says `sat` with a model that does not hold, by our evaluator or by its
     /// own check.
-    pub fn model_is_wrong(&self) -> bool {
+    pub(crate) fn model_is_wrong(&self) -> bool {
         matches!(self.verdict, ModelVerdict::Refuted(_))
             || [Some(&self.timed.answer), self.own_check.as_ref()]
                 .into_iter()

@@ -21,7 +21,7 @@ use std::time::Duration;
 /// Why a reference's answer is trusted, if it is.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(remote = "Self", rename_all = "kebab-case")]
-pub enum Verification {
+pub(crate) enum Verification {
     /// The reference's model satisfies every assertion by our own evaluator: no solver's word is
     /// needed.
     ModelEvaluated {
@@ -57,7 +57,7 @@ impl Verification {
     }
 
     /// Whether the answer is more than the reference's word.
-    pub fn is_verified(&self) -> bool {
+    pub(crate) fn is_verified(&self) -> bool {
         *self != Verification::Unverified
     }
 }
@@ -65,7 +65,7 @@ impl Verification {
 /// Two solvers that contradict each other: one of them is wrong. Kept with its evidence, never a
 /// performance defect.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Contradiction {
+pub(crate) struct Contradiction {
     /// The run that claims one thing.
     pub claim: RunRow,
     /// The run that claims the other.
@@ -76,7 +76,7 @@ pub struct Contradiction {
 
 /// What verifying came to.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Verified {
+pub(crate) enum Verified {
     /// The answer can be trusted.
     Yes(Verification),
     /// Somebody contradicts it.
@@ -99,7 +99,7 @@ pub(crate) enum Trust {
 
 /// Who is asked, and for how long.
 #[derive(Clone, Copy, Debug)]
-pub struct Verifiers<'a> {
+pub(crate) struct Verifiers<'a> {
     /// The solver whose answer is in question.
     pub reference: &'a dyn Prover,
     /// Solvers that may decide, in the order in which they are asked.
@@ -174,9 +174,6 @@ impl Verifiers<'_> {
     }
 
     /// Verifies `claim`, a run in which the reference solved `script`.
-    ///
-    /// # Errors
-    /// [`OracleError`] if a solver could not be run, or the user interrupted.
     pub(super) fn verify(
         &self,
         script: &Script,

@@ -23,7 +23,7 @@ const SHOWN: usize = 200;
 /// What our evaluator makes of a model.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum ModelVerdict {
+pub(crate) enum ModelVerdict {
     /// The solver gave none, or the script asks more than once.
     None,
     /// Every assertion is true.
@@ -76,7 +76,11 @@ pub(crate) fn verdict_within(
 }
 
 /// What an interpretation makes of a script's assertions, each within these limits.
-pub fn worth(script: &Script, interpretation: &Interpretation, limits: Limits) -> ModelVerdict {
+pub(crate) fn worth(
+    script: &Script,
+    interpretation: &Interpretation,
+    limits: Limits,
+) -> ModelVerdict {
     if super::model::has_unread_query(script) {
         return ModelVerdict::Open(
             "the script's query is not about its assertions alone".to_owned(),
@@ -99,7 +103,7 @@ pub fn worth(script: &Script, interpretation: &Interpretation, limits: Limits) -
 }
 
 /// The assertion and the atoms that decide it, a line each.
-pub fn shown_evidence(
+pub(crate) fn shown_evidence(
     script: &Script,
     evaluator: &mut Evaluator<'_>,
     assertion: TermId,

@@ -20,10 +20,7 @@ impl Search<'_> {
     /// Keeps as few assertions as the property needs: first of the groups that share no variable
     /// with each other, then one by one. Parts are kept before complements are: a defect is mostly
     /// in one place.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn narrow_assertions(&mut self) -> Result<(), Stop> {
+    pub(crate) fn narrow_assertions(&mut self) -> Result<(), Stop> {
         let groups = connected(self.best());
         if groups.len() > 1 {
             self.narrow(groups)?;
@@ -37,10 +34,7 @@ impl Search<'_> {
 
     /// Drops what other commands than assertions and declarations the property does not need; the
     /// logic too, unless `keep_logic`.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn drop_commands(&mut self, keep_logic: bool) -> Result<(), Stop> {
+    pub(crate) fn drop_commands(&mut self, keep_logic: bool) -> Result<(), Stop> {
         let draft = Draft::new(self.best());
         let droppable = |command: &Command| match command {
             Command::SetLogic(_) => !keep_logic,

@@ -22,10 +22,7 @@ impl Search<'_> {
     /// Polishes the best script, and makes sure that the result has the property wholly. If the
     /// polished form has not, less is polished, and at last nothing. Returns whether all that was
     /// accepted before stands.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn polish(&mut self, keep_logic: bool, keep_names: bool) -> Result<bool, Stop> {
+    pub(crate) fn polish(&mut self, keep_logic: bool, keep_names: bool) -> Result<bool, Stop> {
         let plain = self.best().clone();
         let mut tried: Vec<Script> = vec![];
         for (logic, names) in
@@ -57,7 +54,7 @@ impl Search<'_> {
 }
 
 /// The script with its declared symbols called `a`, `b`, `c`… in the order of their declarations.
-pub fn renamed(script: &Script) -> Script {
+pub(crate) fn renamed(script: &Script) -> Script {
     let old = renamable(script);
     let mut taken = taken_names(script);
     taken.extend(words_in_text(script));
@@ -123,7 +120,7 @@ fn kept_texts(script: &Script) -> Vec<Symbol> {
 /// Gives declared symbols other names, none of which the script may have already. They change in
 /// text that is kept as it is written too.
 #[expect(clippy::implicit_hasher, reason = "the project has one hasher")]
-pub fn rename(script: &mut Script, map: &FxHashMap<Symbol, Symbol>) {
+pub(crate) fn rename(script: &mut Script, map: &FxHashMap<Symbol, Symbol>) {
     let results = renamed_terms(&mut script.terms, map);
     for command in &mut script.commands {
         if let Command::Declare(declaration) = command {

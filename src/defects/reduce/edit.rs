@@ -12,7 +12,7 @@ use msf_smt::smtlib::term::{Head, Parts, TermId};
 
 /// One simplification of one script. The ids are of that script's arena.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Edit {
+pub(crate) enum Edit {
     /// Drops a command.
     Drop(usize),
     /// Puts a term in the place of another of its sort, wherever that occurs.
@@ -25,7 +25,7 @@ pub enum Edit {
 
 impl Edit {
     /// The place that it changes: of two edits of one place only one can be made.
-    pub fn subject(self) -> (usize, Option<usize>) {
+    pub(crate) fn subject(self) -> (usize, Option<usize>) {
         match self {
             Edit::Drop(command) => (command, Some(usize::MAX)),
             Edit::Replace(term, _) => (term.0 as usize, None),
@@ -38,7 +38,7 @@ impl Edit {
 
 /// A script and what its edits may use: variables that it does not have yet.
 #[derive(Clone, Debug)]
-pub struct Draft {
+pub(crate) struct Draft {
     /// The script.
     pub script: Script,
     fresh: FxHashMap<TermId, (Symbol, Sort)>,
@@ -50,12 +50,12 @@ pub struct Draft {
 
 impl Draft {
     /// A draft of `script`.
-    pub fn new(script: &Script) -> Self {
+    pub(crate) fn new(script: &Script) -> Self {
         Draft { script: script.clone(), fresh: FxHashMap::default(), taken: None, number: 0 }
     }
 
     /// A new variable, which is declared where an edit uses it.
-    pub fn fresh(&mut self, sort: Sort) -> TermId {
+    pub(crate) fn fresh(&mut self, sort: Sort) -> TermId {
         let taken = self.taken.get_or_insert_with(|| declarations::taken_names(&self.script));
         let name = loop {
             let name = Symbol::new(&format!("var{}", self.number));
@@ -71,7 +71,7 @@ impl Draft {
 
     /// The script with these edits made, without what then nobody needs: assertions of `true`,
     /// unused declarations. An edit inside what another one replaces has no effect.
-    pub fn with(&self, edits: &[Edit]) -> Script {
+    pub(crate) fn with(&self, edits: &[Edit]) -> Script {
         let mut script = self.script.clone();
         let changes = Changes::of(edits);
         let results = changes.rebuilt(&mut script);
@@ -216,7 +216,7 @@ fn rebuilt_with(script: &mut Script, term: TermId, arguments: &[TermId]) -> Term
 }
 
 /// Whether the arguments of this operator can be dropped one by one.
-pub fn takes_any_number(parts: Parts<'_>) -> bool {
+pub(crate) fn takes_any_number(parts: Parts<'_>) -> bool {
     let Head::Operator(op) = parts.head else { return false };
     let signature = op.signature();
     let any = matches!(
@@ -235,20 +235,14 @@ impl Search<'_> {
     /// Makes as many of these edits as keep the property: all at once if that does, else of the
     /// first half what can be made, then of the second, on top. A step that is accepted may cost a
     /// whole time limit, and one that is not costs next to nothing: so few, large steps.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn make(&mut self, draft: &Draft, edits: &[Edit]) -> Result<bool, Stop> {
+    pub(crate) fn make(&mut self, draft: &Draft, edits: &[Edit]) -> Result<bool, Stop> {
         let mut made = Vec::new();
         self.make_on_top(draft, &mut made, edits)?;
         Ok(!made.is_empty())
     }
 
     /// The same on top of what was made of the same draft already, to which it adds.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn make_on_top(
+    pub(crate) fn make_on_top(
         &mut self,
         draft: &Draft,
         made: &mut Vec<Edit>,

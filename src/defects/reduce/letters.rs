@@ -13,10 +13,7 @@ const MOST_LETTERS: usize = 64;
 impl Search<'_> {
     /// Drops letters from all literals, as many letters at once as keep the property. Returns
     /// whether any was dropped.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn drop_letters(&mut self) -> Result<bool, Stop> {
+    pub(crate) fn drop_letters(&mut self) -> Result<bool, Stop> {
         let before = self.size();
         let (draft, literals, letters) = self.lettered();
         if literals.len() < 2 {

@@ -34,10 +34,7 @@ const SHRINKINGS: [Shrinking; 8] = [
 impl Search<'_> {
     /// Shrinks literals, all together where that keeps the property, until none can be shrunk.
     /// Returns whether any was.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn shrink_literals(&mut self) -> Result<bool, Stop> {
+    pub(crate) fn shrink_literals(&mut self) -> Result<bool, Stop> {
         let before = self.size();
         for shrinking in SHRINKINGS {
             loop {
@@ -57,10 +54,7 @@ impl Search<'_> {
 
     /// Puts `=` in the place of other predicates of two terms of one sort, and operators of shorter
     /// names in the place of others of their group.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn simplify_operators(&mut self) -> Result<bool, Stop> {
+    pub(crate) fn simplify_operators(&mut self) -> Result<bool, Stop> {
         let before = self.size();
         let mut draft = Draft::new(self.best());
         let mut edits = Vec::new();

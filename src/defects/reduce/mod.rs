@@ -15,21 +15,21 @@
 //! (assert (> (str.to_int x) 7))                                  kept: a term is replaced
 //! ```
 
-pub mod commands;
+pub(crate) mod commands;
 pub(crate) mod concatenations;
-pub mod cosmetics;
-pub mod edit;
+pub(crate) mod cosmetics;
+pub(crate) mod edit;
 mod expressions;
-pub mod letters;
-pub mod literals;
+pub(crate) mod letters;
+pub(crate) mod literals;
 mod nesting;
-pub mod property;
-pub mod search;
+pub(crate) mod property;
+pub(crate) mod search;
 mod signatures;
-pub mod size;
+pub(crate) mod size;
 mod slicing;
-pub mod strategy;
-pub mod terms;
+pub(crate) mod strategy;
+pub(crate) mod terms;
 mod tokens;
 
 use serde::Serialize;
@@ -45,9 +45,8 @@ use size::Size;
 use strategy::{Freedom, Strategy};
 
 /// How a reduction goes about it.
-#[expect(missing_debug_implementations, reason = "when it is enough may be anything that can tell")]
 #[derive(Clone, Copy)]
-pub struct Plan<'a> {
+pub(crate) struct Plan<'a> {
     /// The strategy.
     pub strategy: Strategy,
     /// What may be changed.
@@ -70,7 +69,7 @@ pub struct Plan<'a> {
 /// Why a reduction ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Ended {
+pub(crate) enum Ended {
     /// Nothing that the strategy knows makes the script smaller.
     Fixpoint,
     /// As many candidates were judged, or as much time was spent, as is allowed.
@@ -81,7 +80,7 @@ pub enum Ended {
 
 /// What a reduction came to.
 #[derive(Clone, Debug)]
-pub struct Reduction {
+pub(crate) struct Reduction {
     /// The smallest script that has the property wholly.
     pub script: Script,
     /// The size of the input.
@@ -104,7 +103,7 @@ pub struct Reduction {
 ///
 /// # Errors
 /// [`OracleError`] if a solver could not be run. An interrupt is none: what was reached stands.
-pub fn reduce(
+pub(crate) fn reduce(
     script: &Script,
     property: &dyn Property,
     plan: &Plan<'_>,

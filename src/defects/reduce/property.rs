@@ -13,18 +13,18 @@ use crate::defects::oracle::prover::{Prover, screening};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
 
-pub use crate::defects::oracle::judge::meter::{Meter, Spent};
-pub use answer::{CRASH_MARGIN, CRASH_PATIENCE, Keeps, KeptAnswer, RunLimit};
-pub use command::ExitCode;
+pub(crate) use crate::defects::oracle::judge::meter::{Meter, Spent};
+pub(crate) use answer::{CRASH_MARGIN, CRASH_PATIENCE, Keeps, KeptAnswer, RunLimit};
+pub(crate) use command::ExitCode;
 pub(crate) use good::StillGood;
-pub use opposed::Opposed;
+pub(crate) use opposed::Opposed;
 pub(crate) use prescreen::Prescreen;
-pub use slow::{Robustness, Slow, SlowSettings, not_quick, refusal};
+pub(crate) use slow::{Robustness, Slow, SlowSettings, not_quick, refusal};
 pub(crate) use unstable::Unstable;
 
 /// How hard a property is looked at.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Rigour {
+pub(crate) enum Rigour {
     /// As cheaply as is nearly always right: for one of many candidates.
     Look,
     /// As the user asked for it: for a milestone of the reduction, and for its result.
@@ -46,7 +46,7 @@ impl Rigour {
 
 /// What became of one candidate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Judgement {
+pub(crate) enum Judgement {
     /// It has the property.
     Holds,
     /// It lacks it because the target now answers: the script may be near one that has it.
@@ -56,7 +56,7 @@ pub enum Judgement {
 }
 
 /// A property of scripts. Reduction never needs to know which.
-pub trait Property: Sync {
+pub(crate) trait Property: Sync {
     /// Whether `script` has the property.
     ///
     /// # Errors
@@ -71,9 +71,6 @@ pub trait Property: Sync {
 
     /// The positions of the assertions that a solver needs for an `unsat` that must stay. A
     /// reduction drops the others first.
-    ///
-    /// # Errors
-    /// As [`Property::judge`].
     fn unsat_core(
         &self,
         _script: &Script,

@@ -17,7 +17,7 @@ use msf_solvers::solver::process::Interrupt;
 
 /// How many candidates were looked at, and what became of them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
-pub struct Tally {
+pub(crate) struct Tally {
     /// Candidates whose property was judged.
     pub judged: u64,
     /// Candidates that were equal to an earlier one, up to names and the order of assertions.
@@ -30,7 +30,7 @@ pub struct Tally {
 
 /// What stops a search.
 #[derive(Debug, thiserror::Error)]
-pub enum Stop {
+pub(crate) enum Stop {
     /// The user interrupted, or a solver could not be run.
     #[error(transparent)]
     Oracle(#[from] OracleError),
@@ -43,11 +43,10 @@ pub enum Stop {
 }
 
 /// Told of each script that is accepted, the smallest so far.
-pub type OnBest<'a> = &'a (dyn Fn(&Script, &Size, &Tally) + Sync);
+pub(crate) type OnBest<'a> = &'a (dyn Fn(&Script, &Size, &Tally) + Sync);
 
 /// A search that goes from script to smaller script.
-#[expect(missing_debug_implementations, reason = "a property is anything that can judge")]
-pub struct Search<'a> {
+pub(crate) struct Search<'a> {
     property: &'a dyn Property,
     dialect: Dialect,
     interrupt: &'a Interrupt,
@@ -74,7 +73,7 @@ pub struct Search<'a> {
 
 impl<'a> Search<'a> {
     /// A search from `script`, which has the property.
-    pub fn new(
+    pub(crate) fn new(
         script: Script,
         property: &'a dyn Property,
         plan: &Plan<'a>,
@@ -105,14 +104,14 @@ impl<'a> Search<'a> {
 
     /// Trusts looks from now on, as that at the script that it begins with, until one turns out to
     /// be wrong.
-    pub fn trust(&mut self) {
+    pub(crate) fn trust(&mut self) {
         (self.trusting, self.is_founded) = (true, false);
         self.trail.push(self.best.clone());
     }
 
     /// Whether milestones are left out: no look was wrong so far, and the result will be made sure
     /// of.
-    pub fn is_trusting(&self) -> bool {
+    pub(crate) fn is_trusting(&self) -> bool {
         self.trusting
     }
 
@@ -129,36 +128,33 @@ impl<'a> Search<'a> {
     }
 
     /// The smallest script so far.
-    pub fn best(&self) -> &Script {
+    pub(crate) fn best(&self) -> &Script {
         &self.best
     }
 
     /// Its size.
-    pub fn size(&self) -> Size {
+    pub(crate) fn size(&self) -> Size {
         self.size
     }
 
     /// Whether the smallest script so far has the property wholly, as far as is known.
-    pub fn is_settled(&self) -> bool {
+    pub(crate) fn is_settled(&self) -> bool {
         self.trail.is_empty() || !self.property.is_provisional()
     }
 
     /// What was done so far.
-    pub fn tally(&self) -> Tally {
+    pub(crate) fn tally(&self) -> Tally {
         self.tally
     }
 
     /// The last candidate that the target answered: the nearest relative of the result that is no
     /// instance of it.
-    pub fn nearest(&self) -> Option<&Script> {
+    pub(crate) fn nearest(&self) -> Option<&Script> {
         self.nearest.as_ref()
     }
 
     /// Accepts `candidate` if it is smaller and looks as if it had the property.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn attempt(&mut self, candidate: Script) -> Result<bool, Stop> {
+    pub(crate) fn attempt(&mut self, candidate: Script) -> Result<bool, Stop> {
         let size = Size::of(&candidate, self.dialect);
         // A recursion that no longer ends would make another defect, or none.
         if size >= self.size || (has_open_answer(&candidate) && !has_open_answer(&self.best)) {
@@ -175,10 +171,7 @@ impl<'a> Search<'a> {
     }
 
     /// Accepts the first of these candidates that can be accepted, and says which.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn first(
+    pub(crate) fn first(
         &mut self,
         candidates: impl IntoIterator<Item = Script>,
     ) -> Result<Option<usize>, Stop> {
@@ -200,10 +193,7 @@ impl<'a> Search<'a> {
 
     /// Looks at these candidates at once, if there is more than one thread, so that their verdicts
     /// are known when their turn comes. What is decided never depends on it.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn prefetch(&mut self, candidates: Vec<&Script>) -> Result<(), Stop> {
+    pub(crate) fn prefetch(&mut self, candidates: Vec<&Script>) -> Result<(), Stop> {
         if !self.is_parallel() || candidates.len() < 2 {
             return Ok(());
         }
@@ -228,10 +218,7 @@ impl<'a> Search<'a> {
     /// Accepts `candidate`, which is another form of the best script and need not be smaller, if it
     /// has the property wholly. The look's verdict on it, if there is one, does not count: it may
     /// be of the same script by other names.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn attempt_wholly(&mut self, candidate: &Script) -> Result<bool, Stop> {
+    pub(crate) fn attempt_wholly(&mut self, candidate: &Script) -> Result<bool, Stop> {
         self.count(1)?;
         if self.property.judge(candidate, Rigour::Whole, self.interrupt)? != Judgement::Holds {
             return Ok(false);
@@ -244,10 +231,7 @@ impl<'a> Search<'a> {
 
     /// A milestone: makes sure that the best script has the property wholly; if it has not, goes
     /// back to the last that has. Returns whether all that was accepted stands.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn settle(&mut self) -> Result<bool, Stop> {
+    pub(crate) fn settle(&mut self) -> Result<bool, Stop> {
         if self.trail.is_empty() || !self.property.is_provisional() {
             self.settle_at_best();
             return Ok(true);
@@ -285,17 +269,14 @@ impl<'a> Search<'a> {
     }
 
     /// A last milestone, whatever the plan's limits say.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn settle_beyond_limits(&mut self) -> Result<bool, Stop> {
+    pub(crate) fn settle_beyond_limits(&mut self) -> Result<bool, Stop> {
         (self.most_tests, self.enough) = (u64::MAX, &|| false);
         self.settle()
     }
 
     /// Goes back to what is settled: for a search that is stopped, whose result must have the
     /// property for certain. What it goes back from is given, if that is smaller.
-    pub fn retreat(&mut self) -> Option<(Script, Size)> {
+    pub(crate) fn retreat(&mut self) -> Option<(Script, Size)> {
         let best = std::mem::replace(&mut self.best, self.settled.clone());
         let size = std::mem::replace(&mut self.size, Size::of(&self.settled, self.dialect));
         self.trail.clear();

@@ -10,7 +10,7 @@ use msf_solvers::evaluate::complexity::complexity_of_all_terms;
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, serde::Serialize, serde::Deserialize,
 )]
-pub struct Size {
+pub(crate) struct Size {
     /// The complexity measure of the search (Eq. 2): the sum over all nodes of the applications
     /// that enclose them. Definitions count too.
     pub complexity: u64,
@@ -26,7 +26,7 @@ pub struct Size {
 impl Size {
     /// The size of `script`; its bytes are those of `dialect`, and `usize::MAX` if that cannot
     /// spell it.
-    pub fn of(script: &Script, dialect: Dialect) -> Size {
+    pub(crate) fn of(script: &Script, dialect: Dialect) -> Size {
         let text = script.to_text(dialect);
         Size {
             complexity: complexity_of_all_terms(script),
@@ -38,7 +38,7 @@ impl Size {
 }
 
 /// The deepest nesting of applications in an assertion.
-pub fn depth(script: &Script) -> usize {
+pub(crate) fn depth(script: &Script) -> usize {
     let mut depths: Vec<usize> = Vec::with_capacity(script.terms.len());
     for index in 0..script.terms.len() as u32 {
         let arguments = script.terms.arguments(TermId(index)).iter();

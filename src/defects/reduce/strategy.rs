@@ -12,7 +12,7 @@ use msf_smt::operator::normal::{OPENINGS, opened};
 /// A published strategy, or the best combination.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
-pub enum Strategy {
+pub(crate) enum Strategy {
     /// Assertions, then terms by levels, then literals, until nothing changes.
     #[default]
     Levels,
@@ -27,7 +27,7 @@ pub enum Strategy {
 
 /// What a reduction may change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Freedom {
+pub(crate) struct Freedom {
     /// `set-logic` stays.
     pub keep_logic: bool,
     /// Names stay.
@@ -36,10 +36,12 @@ pub struct Freedom {
 
 impl Search<'_> {
     /// Reduces by `strategy`, to the end.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn reduce(&mut self, strategy: Strategy, freedom: Freedom, seed: u64) -> Result<(), Stop> {
+    pub(crate) fn reduce(
+        &mut self,
+        strategy: Strategy,
+        freedom: Freedom,
+        seed: u64,
+    ) -> Result<(), Stop> {
         loop {
             match strategy {
                 Strategy::Levels => self.by_levels(freedom)?,
@@ -59,10 +61,7 @@ impl Search<'_> {
     }
 
     /// Brings the script into its normal form, as far as that keeps the property.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn open(&mut self) -> Result<(), Stop> {
+    pub(crate) fn open(&mut self) -> Result<(), Stop> {
         for opening in OPENINGS {
             if let Some(candidate) = opened(self.best(), &[opening])
                 && candidate != *self.best()

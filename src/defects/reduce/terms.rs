@@ -22,10 +22,7 @@ impl Search<'_> {
     /// One pass over the levels of the terms: at each, drops arguments, then puts simpler terms in
     /// the place of all terms of the level at once, kind by kind. Returns whether anything became
     /// smaller.
-    ///
-    /// # Errors
-    /// [`Stop`]
-    pub fn simplify_terms(&mut self) -> Result<bool, Stop> {
+    pub(crate) fn simplify_terms(&mut self) -> Result<bool, Stop> {
         let before = self.size();
         self.shorten_chains()?;
         self.drop_arguments()?;
@@ -119,7 +116,7 @@ impl Search<'_> {
 
 /// The subterms of all assertions and of the definitions that cannot be expanded, by their distance
 /// from the root that is nearest.
-pub fn levels(script: &Script) -> Vec<Vec<TermId>> {
+pub(crate) fn levels(script: &Script) -> Vec<Vec<TermId>> {
     levels_with(script, named_by_commands(script).map(|definition| definition.body))
 }
 
@@ -145,7 +142,7 @@ fn levels_with(script: &Script, named: impl Iterator<Item = TermId>) -> Vec<Vec<
 
 /// What may stand in the place of a term, the simplest first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum StandIn {
+pub(crate) enum StandIn {
     /// A constant of its sort.
     Constant,
     /// A variable that the script has.
@@ -160,7 +157,7 @@ pub enum StandIn {
 
 impl StandIn {
     /// All kinds, in the order in which they are tried.
-    pub const ALL: [StandIn; 5] = [
+    pub(crate) const ALL: [StandIn; 5] = [
         StandIn::Constant,
         StandIn::Variable,
         StandIn::Argument,
@@ -169,7 +166,7 @@ impl StandIn {
     ];
 
     /// The ways to simplify `term` so.
-    pub fn edits(self, draft: &mut Draft, term: TermId) -> Vec<Edit> {
+    pub(crate) fn edits(self, draft: &mut Draft, term: TermId) -> Vec<Edit> {
         let sort = draft.script.terms.sort(term);
         let by: Vec<TermId> = match self {
             StandIn::Constant => constants(draft, sort),
@@ -246,7 +243,7 @@ fn descendants(script: &Script, term: TermId) -> Vec<TermId> {
 }
 
 /// The simplest values of a sort, the simplest first.
-pub fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
+pub(crate) fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
     let terms = &mut draft.script.terms;
     let nullary = |terms: &mut msf_smt::smtlib::term::Terms, name: &str| {
         table().canonical(name).map(|op| terms.apply(op, &[], sort))

@@ -11,18 +11,19 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::SAFE_MODE;
 
 /// The benchmark definition, beside the list of defects.
-pub const BENCHMARK: &str = "benchexec.xml";
+pub(crate) const BENCHMARK: &str = "benchexec.xml";
 /// The property file, there too.
-pub const PROPERTY: &str = "satisfiable.prp";
+pub(crate) const PROPERTY: &str = "satisfiable.prp";
 /// The task definition, in a defect's folder two levels below.
-pub const TASK: &str = "task.yml";
+pub(crate) const TASK: &str = "task.yml";
 
 /// What [`PROPERTY`] holds. BenchExec looks only at the file's name.
-pub const PROPERTY_TEXT: &str = "The script is satisfiable: `true` is `sat`, `false` is `unsat`.\n";
+pub(crate) const PROPERTY_TEXT: &str =
+    "The script is satisfiable: `true` is `sat`, `false` is `unsat`.\n";
 
 /// The task definition of a defect whose script is in the file `input` beside it: what the
 /// reference answers is expected.
-pub fn task(input: &str, confirmed: &Confirmed) -> String {
+pub(crate) fn task(input: &str, confirmed: &Confirmed) -> String {
     let verdict = confirmed
         .verification
         .is_verified()

@@ -11,7 +11,7 @@ use msf_support::spreadsheet::without_formulas;
 /// Where a suspicion stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum DefectState {
+pub(crate) enum DefectState {
     /// Found by the search, not yet confirmed.
     Candidate,
     /// Confirmed, with evidence.
@@ -22,7 +22,7 @@ pub enum DefectState {
 
 /// A suspicion of a performance defect.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct DefectRecord {
+pub(crate) struct DefectRecord {
     /// Number of the folder.
     pub number: u32,
     /// The script's number.

@@ -98,7 +98,7 @@ impl Default for Evidence {
 
 /// An unreduced script that is this defect.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Member {
+pub(crate) struct Member {
     /// Its name: the file's, or the number that the run gave it.
     pub name: String,
     /// Its file.
@@ -123,7 +123,7 @@ impl Member {
 
 /// The pattern of a defect.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct PatternReport {
+pub(crate) struct PatternReport {
     /// The pattern as `--known` reads it.
     pub text: String,
     /// Of the fresh scripts with it that were tried, those on which the target is slow.

@@ -191,7 +191,7 @@ impl Sections<'_> {
 }
 
 /// The section of a report on a reduced script that shows it as it was found.
-pub fn as_found(found: &PrintedScript) -> String {
+pub(crate) fn as_found(found: &PrintedScript) -> String {
     let mut out = String::new();
     // A string cannot fail to be written to.
     let _ =

@@ -10,7 +10,7 @@ use crate::defects::reduce::property::Spent;
 /// What solvers are run for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Purpose {
+pub(crate) enum Purpose {
     /// Whether a script is slow at all.
     FirstLooks,
     /// Cores.
@@ -43,7 +43,7 @@ impl fmt::Display for Purpose {
 
 /// What was spent for one purpose.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Expense {
+pub(crate) struct Expense {
     /// What for.
     pub purpose: Purpose,
     /// How much.
@@ -66,7 +66,7 @@ impl Expense {
 }
 
 /// `Solvers took 812 s of CPU time in all: first looks 20 s, reductions 300 s…`; nothing if none ran.
-pub fn told(expenses: &[Expense]) -> Option<String> {
+pub(crate) fn told(expenses: &[Expense]) -> Option<String> {
     if expenses.is_empty() {
         return None;
     }

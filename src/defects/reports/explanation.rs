@@ -11,13 +11,13 @@ use msf_support::markdown::{Table, cell};
 
 impl Explanation {
     /// The two sections.
-    pub fn markdown(&self) -> String {
+    pub(crate) fn markdown(&self) -> String {
         format!("{}\n{}", where_time_goes(&self.where_time_goes), how_it_grows(&self.growth))
     }
 }
 
 /// The section "Where the time goes".
-pub fn where_time_goes(place: &WhereTime) -> String {
+pub(crate) fn where_time_goes(place: &WhereTime) -> String {
     let mut out = String::from("## Where the time goes\n\n");
     // A string cannot fail to be written to; so below.
     let _ = match place {
@@ -83,7 +83,7 @@ fn add_counts<T: Copy>(table: Table<T>, counts: fn(T) -> (u64, u64, Option<f64>,
 }
 
 /// The section "How it grows".
-pub fn how_it_grows(growth: &Growth) -> String {
+pub(crate) fn how_it_grows(growth: &Growth) -> String {
     let mut out = String::from("## How it grows\n\n");
     let Growth { target, reference, limit_seconds, trivial_seconds, dimensions } = growth;
     let _ = writeln!(

@@ -68,7 +68,7 @@ pub(crate) struct Target {
 
 /// What a triage finds out something with: under others, it is something else.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Conditions {
+pub(crate) struct Conditions {
     /// The target, with its version.
     pub target: String,
     /// The reference, with its version.
@@ -92,7 +92,7 @@ impl Conditions {
 /// What stopped a triage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Stopped {
+pub(crate) enum Stopped {
     /// The user.
     Interrupted,
     /// Its budget, or the time by which it had to end.

@@ -36,7 +36,7 @@ impl Class {
 
 /// What decides a defect's place. Fields stand in the order of their weight.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Severity {
+pub(crate) struct Severity {
     /// 3: confirmed, slow on nearly every seed that was tried. 2: confirmed, but some seeds answer.
     /// 1: confirmed, and the target gives up (`unknown`). 0: not confirmed.
     pub class: u8,
@@ -53,7 +53,7 @@ pub struct Severity {
 
 impl Severity {
     /// The severity of a defect with this evidence, if there is any.
-    pub fn of(
+    pub(crate) fn of(
         confirmed: Option<&Confirmed>,
         other_versions: usize,
         complexity: u64,
@@ -65,7 +65,7 @@ impl Severity {
     }
 
     /// The name of the class.
-    pub fn label(&self) -> &'static str {
+    pub(crate) fn label(&self) -> &'static str {
         Class::of_number(self.class).map_or("not confirmed", Class::label)
     }
 
@@ -79,7 +79,7 @@ impl Severity {
 
     /// What is sorted by: smaller keys are worse defects. Ratios count by their power of ten: they
     /// are bounds.
-    pub fn key(&self) -> impl Ord + use<> {
+    pub(crate) fn key(&self) -> impl Ord + use<> {
         let tens = if self.ratio > 0.0 { self.ratio.log10().floor() as i64 } else { i64::MIN };
         let down = std::cmp::Reverse::<usize>;
         (

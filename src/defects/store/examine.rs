@@ -9,7 +9,6 @@ use super::judging::Judging;
 use super::probes::Rewrite;
 use super::steps::Step;
 use crate::defects::explain::Frames;
-use crate::defects::known::Pattern;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
 use crate::defects::oracle::{OracleError, no_thread};

@@ -5,7 +5,6 @@ use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use super::probable_causes::choose_varied;
-use super::views::JSON;
 use super::{Dismissal, Entry, Fact, Found, Session, Store, Stored, import};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_solvers::solver::process::Interrupt;

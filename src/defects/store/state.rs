@@ -11,7 +11,6 @@ use super::grouping::{Cause, Grouping};
 use super::probable_causes::ProbableCauses;
 use super::signature::Signature;
 use super::steps::Step;
-use crate::defects::known::Pattern;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use msf_support::storage::json_lines::{self, Unsaved};
 use msf_support::storage::{RecordError, names};
@@ -334,10 +333,6 @@ impl Store {
         };
 
         self.met_causes().filter(is_settled).filter_map(|(cause, _)| cause.key.as_ref())
-    }
-
-    pub(crate) fn patterns(&self) -> Vec<Pattern> {
-        self.entries.iter().filter_map(|entry| Some(entry.pattern.as_ref()?.1.clone())).collect()
     }
 
     /// CPU seconds of solvers on scripts. Templates have their own share of a search.

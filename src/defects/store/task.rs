@@ -7,7 +7,6 @@ use super::examine::{Error, Examine, Work, start_threads};
 use super::plan::Plan;
 use super::state::Store;
 use super::steps::{Occasion, Step};
-use crate::defects::known::Pattern;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use msf_smt::smtlib::script::Script;

@@ -29,7 +29,7 @@ use msf_support::shell::quote;
 
 /// A wrong answer, or a crash. External reducers pass it as the options of `experiment shows`.
 #[derive(Clone, Debug, clap::Args)]
-pub struct Shown {
+pub(crate) struct Shown {
     /// The solver that is wrong, or crashes
     #[arg(long, value_name = "SOLVER")]
     wrong: SolverSpec,

@@ -24,9 +24,9 @@ use crate::fuzzing::config::absolute;
 use jobs::{Jobs, Submission};
 use msf_solvers::solver::process::Interrupt;
 use msf_support::storage::RecordError;
-pub use queue::Stage;
+pub(crate) use queue::Stage;
 use script::Batch;
-pub use standing::{InQueue, Queue};
+pub(crate) use standing::{InQueue, Queue};
 
 /// The names below an experiment's folder.
 pub(super) mod names {
@@ -46,7 +46,7 @@ pub(super) mod names {
 
 /// What jobs ask of the cluster.
 #[derive(Clone, Debug)]
-pub struct Options {
+pub(crate) struct Options {
     /// The partition; the cluster's default if `None`.
     pub partition: Option<String>,
     /// Time that a run has until it is stopped and put back into the queue.
@@ -77,7 +77,7 @@ impl Default for Options {
 
 /// Submits an experiment's runs.
 #[derive(Clone, Debug)]
-pub struct Slurm {
+pub(crate) struct Slurm {
     /// What runs a task, on the cluster's nodes too.
     pub worker: Worker,
     /// What jobs ask for.
@@ -86,7 +86,7 @@ pub struct Slurm {
 
 /// What was submitted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Submitted {
+pub(crate) struct Submitted {
     /// The job array of the runs, and how many they are.
     pub array: Option<(u64, usize)>,
     /// The job that writes the tables.
@@ -111,7 +111,7 @@ impl Slurm {
     /// [`ExperimentError::NoSlurm`], [`ExperimentError::Slurm`]; [`ExperimentError::Submitting`]
     /// while somebody else does; [`ExperimentError::Record`] if a file cannot be read or written;
     /// [`ExperimentError::NotOneLine`].
-    pub fn submit(&self, folder: &ExperimentFolder) -> Result<Submitted, ExperimentError> {
+    pub(crate) fn submit(&self, folder: &ExperimentFolder) -> Result<Submitted, ExperimentError> {
         let root = absolute(folder.root()).display().to_string();
         let mut in_head = [&root, &self.options.memory].into_iter().chain(&self.options.partition);
         if let Some(text) = in_head.find(|text| text.contains(char::is_control)) {
@@ -279,10 +279,7 @@ pub(crate) fn failures(folder: &ExperimentFolder) -> Result<Vec<Failure>, Experi
 
 /// Takes all jobs of the experiment out of the queue, and returns their numbers. What the runs
 /// recorded stays.
-///
-/// # Errors
-/// [`ExperimentError::NoSlurm`], [`ExperimentError::Slurm`].
-pub fn cancel(folder: &ExperimentFolder) -> Result<Vec<u64>, ExperimentError> {
+pub(crate) fn cancel(folder: &ExperimentFolder) -> Result<Vec<u64>, ExperimentError> {
     let jobs = found(Jobs::read(folder)?)?;
     let queue = Queue::of(folder, &jobs)?;
     let alive: Vec<u64> = queue.arrays().iter().chain(queue.tables()).copied().collect();

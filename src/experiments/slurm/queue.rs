@@ -4,7 +4,7 @@ use super::array::expand;
 
 /// What a task is to the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// It waits.
     Pending,
     /// It waits after it was interrupted or killed.
@@ -17,7 +17,7 @@ pub enum Stage {
 
 impl Stage {
     /// The word for it.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Stage::Pending => "pending",
             Stage::Requeued => "requeued",

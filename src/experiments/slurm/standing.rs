@@ -13,7 +13,7 @@ use crate::fuzzing::config::absolute;
 
 /// What Slurm says of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InQueue {
+pub(crate) struct InQueue {
     /// The job, `ARRAY_TASK`.
     pub job: String,
     /// Whether it waits, runs, or is over.
@@ -30,7 +30,7 @@ pub struct InQueue {
 
 /// What Slurm says of all runs that were submitted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Queue {
+pub(crate) struct Queue {
     runs: BTreeMap<String, InQueue>,
     arrays: Vec<u64>,
     tables: Vec<u64>,
@@ -45,10 +45,7 @@ const LOG_END: i64 = 4096;
 
 impl Queue {
     /// Asks Slurm for the jobs of the experiment. None if there never were any.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NoSlurm`], [`ExperimentError::Slurm`]; [`ExperimentError::Jobs`].
-    pub fn read(folder: &ExperimentFolder) -> Result<Option<Self>, ExperimentError> {
+    pub(crate) fn read(folder: &ExperimentFolder) -> Result<Option<Self>, ExperimentError> {
         if !jobs::path(folder).exists() {
             return Ok(None);
         }
@@ -102,34 +99,34 @@ impl Queue {
     }
 
     /// What Slurm says of a run, `ARM/NNN`, if it was ever submitted.
-    pub fn of_run(&self, run: &str) -> Option<&InQueue> {
+    pub(crate) fn of_run(&self, run: &str) -> Option<&InQueue> {
         self.runs.get(run)
     }
 
     /// Whether a run waits or runs.
-    pub fn holds(&self, run: &str) -> bool {
+    pub(crate) fn holds(&self, run: &str) -> bool {
         self.of_run(run).is_some_and(|entry| entry.stage != Stage::Over)
     }
 
     /// The arrays of which something is in the queue.
-    pub fn arrays(&self) -> &[u64] {
+    pub(crate) fn arrays(&self) -> &[u64] {
         &self.arrays
     }
 
     /// The jobs in the queue that will write the tables.
-    pub fn tables(&self) -> &[u64] {
+    pub(crate) fn tables(&self) -> &[u64] {
         &self.tables
     }
 
     /// Whether nothing of the experiment is in the queue.
-    pub fn is_over(&self) -> bool {
+    pub(crate) fn is_over(&self) -> bool {
         self.arrays.is_empty() && self.tables.is_empty()
     }
 }
 
 impl InQueue {
     /// What the run's log says last: an error, or else its last line.
-    pub fn last_words(&self) -> Option<String> {
+    pub(crate) fn last_words(&self) -> Option<String> {
         let mut file = File::open(&self.log).ok()?;
         // A shorter file is read from its beginning.
         drop(file.seek(SeekFrom::End(-LOG_END)));

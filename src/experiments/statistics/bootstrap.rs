@@ -12,7 +12,7 @@ const SEED: u64 = 0x5eed;
 
 /// An interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Interval {
+pub(crate) struct Interval {
     /// Its lower end.
     pub low: f64,
     /// Its upper end.
@@ -22,7 +22,7 @@ pub struct Interval {
 /// The 95 % interval of the median, from the 2.5 % to the 97.5 % quantile of the medians of samples
 /// drawn from `values` with replacement. Of fewer than six values it is about their range, and says
 /// no more than that; `None` of nothing.
-pub fn median_interval(values: &[f64]) -> Option<Interval> {
+pub(crate) fn median_interval(values: &[f64]) -> Option<Interval> {
     if values.is_empty() {
         return None;
     }

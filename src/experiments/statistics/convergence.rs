@@ -6,7 +6,7 @@ const NEAR: f64 = 0.05;
 
 /// The first moment from which on the value stays within 5 % of its final one. `points` are moments
 /// (CPU seconds, or generations) with values, in order; `None` of nothing.
-pub fn convergence(points: &[(f64, f64)]) -> Option<f64> {
+pub(crate) fn convergence(points: &[(f64, f64)]) -> Option<f64> {
     let (_, last) = points.last()?;
     let far = |value: f64| (value - last).abs() > NEAR * last.abs();
     let first = points.iter().rposition(|&(_, value)| far(value)).map_or(0, |far| far + 1);

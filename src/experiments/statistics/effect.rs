@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 /// The probability that a value of `xs` is larger than one of `ys`, ties counted by half: 0 to 1,
 /// 0.5 if neither tends to be larger; `None` if a sample is empty.
-pub fn a12(xs: &[f64], ys: &[f64]) -> Option<f64> {
+pub(crate) fn a12(xs: &[f64], ys: &[f64]) -> Option<f64> {
     let pairs = xs.len() * ys.len();
     let score = |x: f64, y: f64| match x.total_cmp(&y) {
         Ordering::Greater => 1.0,
@@ -17,7 +17,7 @@ pub fn a12(xs: &[f64], ys: &[f64]) -> Option<f64> {
 
 /// How large a difference is, in Vargha and Delaney's words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Magnitude {
+pub(crate) enum Magnitude {
     /// A12 within 0.06 of 0.5.
     Negligible,
     /// Within 0.14.
@@ -30,7 +30,7 @@ pub enum Magnitude {
 
 impl Magnitude {
     /// The word.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Magnitude::Negligible => "negligible",
             Magnitude::Small => "small",
@@ -41,7 +41,7 @@ impl Magnitude {
 }
 
 /// The word for an A12.
-pub fn magnitude(a12: f64) -> Magnitude {
+pub(crate) fn magnitude(a12: f64) -> Magnitude {
     match (a12 - 0.5).abs() {
         distance if distance < 0.06 => Magnitude::Negligible,
         distance if distance < 0.14 => Magnitude::Small,

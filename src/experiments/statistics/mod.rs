@@ -6,11 +6,11 @@ mod effect;
 mod quantile;
 mod rank_sum;
 
-pub use bootstrap::{Interval, median_interval};
-pub use convergence::convergence;
-pub use effect::{Magnitude, a12, magnitude};
-pub use quantile::{mean, median, quantile};
-pub use rank_sum::{RankSum, holm, rank_sum};
+pub(crate) use bootstrap::median_interval;
+pub(crate) use convergence::convergence;
+pub(crate) use effect::{a12, magnitude};
+pub(crate) use quantile::{mean, median, quantile};
+pub(crate) use rank_sum::{holm, rank_sum};
 
 #[cfg(test)]
 mod tests;

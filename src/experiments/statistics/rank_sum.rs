@@ -5,7 +5,7 @@ use statrs::stats_tests::mannwhitneyu::{MannWhitneyUMethod, mannwhitneyu};
 
 /// The result of a two-sided Mann-Whitney U test.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct RankSum {
+pub(crate) struct RankSum {
     /// The statistic of the first sample: pairs in which it is the larger, ties counted by half.
     pub u: f64,
     /// The probability of a U as far from its mean, if both samples were drawn from one
@@ -23,7 +23,7 @@ const EXACT: usize = 8;
 ///
 /// The exact distribution is ours: the one in `statrs` 0.19 answers 1 minus the tail where the
 /// first sample is the smaller one (see the tests), and walks through all subsets.
-pub fn rank_sum(xs: &[f64], ys: &[f64]) -> Option<RankSum> {
+pub(crate) fn rank_sum(xs: &[f64], ys: &[f64]) -> Option<RankSum> {
     let method = MannWhitneyUMethod::AsymptoticInclContinuityCorrection;
     let (u, approximate) = mannwhitneyu(xs, ys, method, Alternative::TwoSided).ok()?;
     let p = if xs.len().min(ys.len()) <= EXACT && !has_ties(xs, ys) {
@@ -61,7 +61,7 @@ fn exact_tail(u: usize, n: usize, m: usize) -> f64 {
 
 /// The p-values corrected for testing that many hypotheses (Holm, 1979): each at least as large as
 /// before, in the order given.
-pub fn holm(ps: &[f64]) -> Vec<f64> {
+pub(crate) fn holm(ps: &[f64]) -> Vec<f64> {
     let mut order: Vec<usize> = (0..ps.len()).collect();
     order.sort_by(|&one, &other| ps[one].total_cmp(&ps[other]));
     let mut corrected = vec![0.0; ps.len()];

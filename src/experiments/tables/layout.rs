@@ -7,7 +7,7 @@ use msf_support::{number, spreadsheet};
 
 /// A table.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Table {
+pub(crate) struct Table {
     /// Its name in files.
     pub name: String,
     /// Its title.
@@ -46,7 +46,7 @@ impl Table {
 
     /// The table as JSON: its title and note, and one object a row, with the columns of the CSV
     /// file as keys; numbers are numbers, and what is not there is null.
-    pub fn json(&self) -> serde_json::Value {
+    pub(crate) fn json(&self) -> serde_json::Value {
         let value = |text: &String| match text.parse::<f64>() {
             _ if text.is_empty() => serde_json::Value::Null,
             Ok(number) => serde_json::json!(number),
@@ -69,7 +69,7 @@ impl Table {
 
 /// How to write a table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
-pub enum Format {
+pub(crate) enum Format {
     /// A Markdown table with title and note.
     #[default]
     Markdown,
@@ -81,7 +81,7 @@ pub enum Format {
 
 impl Format {
     /// The extension of its files.
-    pub fn extension(self) -> &'static str {
+    pub(crate) fn extension(self) -> &'static str {
         match self {
             Format::Markdown => "md",
             Format::Csv => "csv",
@@ -90,7 +90,7 @@ impl Format {
     }
 
     /// One table.
-    pub fn of(self, table: &Table) -> String {
+    pub(crate) fn of(self, table: &Table) -> String {
         match self {
             Format::Markdown => markdown(table),
             Format::Csv => csv(table),
@@ -99,7 +99,7 @@ impl Format {
     }
 
     /// All tables, one after the other.
-    pub fn document(self, tables: &[Table]) -> String {
+    pub(crate) fn document(self, tables: &[Table]) -> String {
         tables.iter().map(|table| self.of(table)).collect::<Vec<_>>().join("\n")
     }
 }

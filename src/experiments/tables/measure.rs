@@ -5,7 +5,7 @@ use crate::experiments::{PaperRow, RunMeasures};
 
 /// A number of a run that arms are compared by.
 #[derive(Clone, Copy, Debug)]
-pub struct Measure {
+pub(crate) struct Measure {
     /// Its name in files, as in `summary.json` where it stands there too.
     pub key: &'static str,
     /// Its name in tables: the paper's, where the paper has it.
@@ -21,7 +21,7 @@ pub struct Measure {
 }
 
 /// All measures: the paper's columns in its order, then ours.
-pub const MEASURES: [Measure; 11] = [
+pub(super) const MEASURES: [Measure; 11] = [
     Measure::TOTAL_LINES,
     Measure::MEAN_LINES,
     Measure::MEAN_T_SCORE,
@@ -36,46 +36,48 @@ pub const MEASURES: [Measure; 11] = [
 ];
 
 /// Those of runs that were triaged.
-pub const TRIAGE_MEASURES: [Measure; 2] = [Measure::DISTINCT, Measure::ALL_SECONDS];
+pub(super) const TRIAGE_MEASURES: [Measure; 2] = [Measure::DISTINCT, Measure::ALL_SECONDS];
 
 impl Measure {
-    pub const TOTAL_LINES: Self =
+    pub(crate) const TOTAL_LINES: Self =
         Self::new("total_lines", "Tot_lines", "lines", 1, |run| run.total_lines)
             .printed(|paper| paper.total_lines);
-    pub const MEAN_LINES: Self =
+    pub(crate) const MEAN_LINES: Self =
         Self::new("mean_lines", "Avg_lines", "lines", 1, |run| run.mean_lines)
             .printed(|paper| paper.mean_lines);
-    pub const MEAN_T_SCORE: Self =
+    pub(crate) const MEAN_T_SCORE: Self =
         Self::new("mean_t_score", "Avg_tScore", "s", 2, |run| Some(run.mean_t_score))
             .printed(|paper| paper.mean_t_score);
-    pub const TIMEOUTS: Self =
+    pub(crate) const TIMEOUTS: Self =
         Self::new("timeouts", "Num_timeout", "", 1, |run| Some(run.timeouts))
             .printed(|paper| paper.timeouts);
-    pub const MEAN_COMPLEXITY: Self =
+    pub(crate) const MEAN_COMPLEXITY: Self =
         Self::new("mean_complexity", "Avg_complexity", "", 2, |run| Some(run.mean_complexity))
             .printed(|paper| paper.mean_complexity);
-    pub const EVALUATIONS: Self =
+    pub(crate) const EVALUATIONS: Self =
         Self::new("evaluations", "Evaluations", "", 1, |run| Some(run.evaluations));
-    pub const DEFECTS: Self = Self::new("defects", "Defects", "", 1, |run| Some(run.defects));
-    pub const HYPERVOLUME: Self =
+    pub(crate) const DEFECTS: Self =
+        Self::new("defects", "Defects", "", 1, |run| Some(run.defects));
+    pub(crate) const HYPERVOLUME: Self =
         Self::new("hypervolume", "Hypervolume", "", 2, |run| run.hypervolume);
-    pub const GENERATIONS: Self =
+    pub(crate) const GENERATIONS: Self =
         Self::new("generations", "Generations", "", 1, |run| Some(run.generations));
-    pub const CONVERGENCE_SECONDS: Self =
+    pub(crate) const CONVERGENCE_SECONDS: Self =
         Self::new("convergence_seconds", "Convergence", "CPU s", 0, |run| {
             Some(run.convergence_seconds)
         });
-    pub const CHARGED_SECONDS: Self =
+    pub(crate) const CHARGED_SECONDS: Self =
         Self::new("charged_seconds", "Solver time", "CPU s", 1, |run| Some(run.charged_seconds));
-    pub const CORE_SECONDS: Self =
+    pub(crate) const CORE_SECONDS: Self =
         Self::new("core_seconds", "Core time", "CPU s", 0, |run| Some(run.core_seconds));
-    pub const SOLVED_IN_A_SECOND: Self =
+    pub(crate) const SOLVED_IN_A_SECOND: Self =
         Self::new("solved_in_a_second", "Solved in 1 s", "%", 1, |run| {
             Some(run.solved_in_a_second)
         });
-    pub const SOLVED: Self = Self::new("solved", "Solved", "%", 1, |run| Some(run.solved));
-    pub const DISTINCT: Self = Self::new("distinct", "Distinct", "", 1, |run| Some(run.distinct()));
-    pub const ALL_SECONDS: Self =
+    pub(crate) const SOLVED: Self = Self::new("solved", "Solved", "%", 1, |run| Some(run.solved));
+    pub(crate) const DISTINCT: Self =
+        Self::new("distinct", "Distinct", "", 1, |run| Some(run.distinct()));
+    pub(crate) const ALL_SECONDS: Self =
         Self::new("all_seconds", "Solver time with triage", "CPU s", 1, |run| {
             Some(run.all_seconds())
         });
@@ -99,12 +101,12 @@ impl Measure {
     }
 
     /// A value as tables print it.
-    pub fn text(&self, value: f64) -> String {
+    pub(crate) fn text(&self, value: f64) -> String {
         grouped(value, self.digits)
     }
 
     /// Its title with its unit.
-    pub fn heading(&self) -> String {
+    pub(crate) fn heading(&self) -> String {
         if self.unit.is_empty() {
             self.title.to_owned()
         } else {

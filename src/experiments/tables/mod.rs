@@ -23,10 +23,9 @@ mod solved;
 
 use std::path::{Path, PathBuf};
 
-pub(crate) use collect::{ArmRuns, Collected};
+pub(crate) use collect::Collected;
 pub(super) use layout::rounded;
-pub use layout::{Format, Table};
-pub use measure::{MEASURES, Measure, TRIAGE_MEASURES};
+pub(crate) use layout::{Format, Table};
 
 use super::ExperimentError;
 use super::compute::Compute;
@@ -38,7 +37,7 @@ use hunted::Hunted;
 
 /// The tables of an experiment, and the finished runs that they are made of.
 #[derive(Clone, Debug)]
-pub struct Tables<'a> {
+pub(crate) struct Tables<'a> {
     folder: &'a ExperimentFolder,
     /// The numbers of each run. It is written as CSV alone.
     runs: Table,
@@ -58,10 +57,7 @@ pub(super) struct Summary {
 
 impl<'a> Tables<'a> {
     /// Reads the finished runs, and makes the tables of them.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NothingFinished`], [`ExperimentError::Record`].
-    pub fn of(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
+    pub(crate) fn of(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
         folder.plan.kind.tables(folder)
     }
 
@@ -142,7 +138,7 @@ impl<'a> Tables<'a> {
     ///
     /// # Errors
     /// [`ExperimentError::Record`] when a file cannot be written.
-    pub fn write(&self) -> Result<Vec<PathBuf>, ExperimentError> {
+    pub(crate) fn write(&self) -> Result<Vec<PathBuf>, ExperimentError> {
         let write = |name: &str, text: String| {
             self.folder.write(&Path::new(names::TABLES).join(name), text.as_bytes())
         };

@@ -266,7 +266,7 @@ fn solver_in(folder: &Path, name: &str) -> Option<String> {
 
 /// A path that means the same whatever folder it is read in. As it is, if there is no working
 /// folder.
-pub fn absolute(path: &Path) -> PathBuf {
+pub(crate) fn absolute(path: &Path) -> PathBuf {
     std::path::absolute(path).unwrap_or_else(|_| path.to_owned())
 }
 

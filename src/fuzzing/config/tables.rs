@@ -12,7 +12,7 @@ use msf_support::duration;
 /// How the coverage archive is kept (Algorithm 2; see `coverage::reward`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
-pub enum CoverageMode {
+pub(crate) enum CoverageMode {
     /// All scripts of a generation are scored against the archive as it was at the start of
     /// that generation.
     #[default]
@@ -34,7 +34,7 @@ impl CoverageMode {
 /// When coverage scores are computed again.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
-pub enum Rescore {
+pub(crate) enum Rescore {
     /// Parents and offspring, every generation (Algorithm 1, line 10).
     #[default]
     EachGeneration,
@@ -45,7 +45,7 @@ pub enum Rescore {
 /// What offspring are mutated by.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "kebab-case")]
-pub enum Mutators {
+pub(crate) enum Mutators {
     /// The variant's own mutations: the paper's seven operators, or `StringFuzz`'s
     #[default]
     Variant,
@@ -63,7 +63,7 @@ pub enum Mutators {
 /// is recorded, and a replay needs no solver.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Resolved {
+pub(crate) struct Resolved {
     /// The target's dialect: final populations are written in it.
     pub target_dialect: Dialect,
     /// The reference's dialect.
@@ -80,7 +80,7 @@ pub struct Resolved {
 
 /// When a run ends. Nothing set: when it is interrupted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Stop {
+pub(crate) struct Stop {
     /// Wall time.
     pub budget: Option<Duration>,
     /// CPU time of the evaluations' solver runs, as far as the search [pays for them][charged]:
@@ -98,7 +98,7 @@ pub struct Stop {
 
 /// Confirmation of defects during the run.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Confirm {
+pub(crate) struct Confirm {
     /// Whether candidates are confirmed at all.
     pub enabled: bool,
     /// CPU time of a confirmation run.
@@ -110,7 +110,7 @@ pub struct Confirm {
 /// Keys of `[coverage]`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct CoverageSettings {
+pub(crate) struct CoverageSettings {
     /// How the archive is kept.
     pub mode: Option<CoverageMode>,
     /// When scores are computed again.
@@ -120,7 +120,7 @@ pub struct CoverageSettings {
 /// Keys of `[observe]`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct ObserveSettings {
+pub(crate) struct ObserveSettings {
     /// Whether coverage and trace come from one run.
     pub runs: Option<Fusion>,
     /// The target's own limit of an observed run, in its own units; 0 for none.
@@ -130,7 +130,7 @@ pub struct ObserveSettings {
 /// Keys of `[trace]`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct TraceSettings {
+pub(crate) struct TraceSettings {
     /// Lines after which a trace is cut, and the observed run ended.
     pub max_lines: Option<u64>,
 }
@@ -138,7 +138,7 @@ pub struct TraceSettings {
 /// Keys of `[confirm]`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct ConfirmSettings {
+pub(crate) struct ConfirmSettings {
     /// Whether candidates are confirmed during the run.
     pub enabled: Option<bool>,
     /// CPU seconds of a confirmation run.

@@ -90,10 +90,7 @@ pub(crate) fn check_screening(config: &RunConfig, root: &Path) -> Result<(), Rec
 }
 
 /// The line table of a run directory.
-///
-/// # Errors
-/// [`RecordError`].
-pub fn read_lines(root: &Path) -> Result<LineTable, RecordError> {
+pub(crate) fn read_lines(root: &Path) -> Result<LineTable, RecordError> {
     let path = root.join(names::OBSERVATIONS).join(LINES);
     let table: LineTable = read_table(&path)?;
     if table.is_sound() {
@@ -104,20 +101,14 @@ pub fn read_lines(root: &Path) -> Result<LineTable, RecordError> {
 }
 
 /// The names and texts of a run's seeds.
-///
-/// # Errors
-/// [`RecordError`].
-pub fn read_seeds(root: &Path) -> Result<Vec<(String, String)>, RecordError> {
+pub(crate) fn read_seeds(root: &Path) -> Result<Vec<(String, String)>, RecordError> {
     let path = root.join(names::OBSERVATIONS).join(SEEDS);
     let json = fs::read(&path).map_err(RecordError::read(&path))?;
     serde_json::from_slice(&json).map_err(|error| RecordError::damaged(&path, error))
 }
 
 /// The environment in which a run began.
-///
-/// # Errors
-/// [`RecordError`].
-pub fn read_environment(root: &Path) -> Result<Environment, RecordError> {
+pub(crate) fn read_environment(root: &Path) -> Result<Environment, RecordError> {
     let path = root.join(names::ENVIRONMENT);
     let json = fs::read(&path).map_err(RecordError::read(&path))?;
     serde_json::from_slice(&json).map_err(|error| RecordError::damaged(&path, error))

@@ -8,7 +8,7 @@ use msf_support::storage::{RecordError, RunDirectory, names};
 
 /// A checkpoint as it lies in the file: the state, and the encoded archive.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Checkpoint {
+pub(crate) struct Checkpoint {
     /// The state.
     pub record: CheckpointRecord,
     /// [`Archive::encode`](msf_solvers::coverage::Archive::encode) of the archive.

@@ -13,18 +13,15 @@ use msf_support::storage::{RecordError, RunDirectory, names};
 static FILE: Mutex<Option<File>> = Mutex::new(None);
 
 /// The target of events that the user is told in another way: they go into the journal alone.
-pub const TOLD: &str = "told";
+pub(crate) const TOLD: &str = "told";
 
 /// Writes to the journal that is open, if one is.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Journal;
+pub(crate) struct Journal;
 
 impl Journal {
     /// Opens the journal of a run directory, to which lines are added; closes the one before.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn open(directory: &RunDirectory) -> Result<(), RecordError> {
+    pub(crate) fn open(directory: &RunDirectory) -> Result<(), RecordError> {
         let path = directory.path(names::LOG);
         let file = OpenOptions::new()
             .create(true)

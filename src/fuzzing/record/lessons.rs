@@ -12,7 +12,7 @@ use msf_support::storage::{RecordError, names};
 
 /// What was learned of one candidate.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, Default)]
-pub struct Lesson {
+pub(crate) struct Lesson {
     /// Before this generation: from it on, the pattern is known.
     pub generation: u32,
     /// The script's number.
@@ -82,10 +82,7 @@ impl LessonStore {
 }
 
 /// The lessons of the run in `root`; none of a run that learned nothing.
-///
-/// # Errors
-/// [`RecordError::Read`], [`RecordError::Damaged`].
-pub fn read_lessons(root: &Path) -> Result<Vec<Lesson>, RecordError> {
+pub(crate) fn read_lessons(root: &Path) -> Result<Vec<Lesson>, RecordError> {
     let path = root.join(names::KNOWN);
     let text = match fs::read_to_string(&path) {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),

@@ -25,14 +25,14 @@ pub(super) mod scan;
 mod similarities;
 
 pub(crate) use compact::ScreeningDetails;
-pub use scan::Damage;
+pub(super) use scan::Damage;
 
 /// How alike two scripts are, by their numbers, the lower first.
-pub type Similarities = BTreeMap<(u32, u32), f64>;
+pub(crate) type Similarities = BTreeMap<(u32, u32), f64>;
 
 /// An evaluation as the log holds it.
 #[derive(Clone, Debug)]
-pub struct Recorded {
+pub(crate) struct Recorded {
     /// What was observed; without the trace.
     pub observation: Observation,
     /// How long the trace was.
@@ -41,7 +41,7 @@ pub struct Recorded {
 
 /// Where a run stopped within a generation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StoppedWithin {
+pub(crate) struct StoppedWithin {
     /// The generation.
     pub generation: u32,
     /// The scripts of it that were evaluated.
@@ -50,7 +50,7 @@ pub struct StoppedWithin {
 
 /// An observation log, with an index of what it holds.
 #[derive(Debug)]
-pub struct ObservationLog {
+pub(crate) struct ObservationLog {
     file: AppendFile,
     /// By fingerprint: the script's number ([`UNNUMBERED`] if another has it now), and where
     /// its frame is.
@@ -86,10 +86,7 @@ impl ObservationLog {
     }
 
     /// Opens a log for reading only. Damage, and an unfinished frame at its end, are passed over.
-    ///
-    /// # Errors
-    /// [`RecordError`] if it cannot be read.
-    pub fn read(path: &Path) -> Result<Self, RecordError> {
+    pub(crate) fn read(path: &Path) -> Result<Self, RecordError> {
         Ok(Self::index(AppendFile::read_only(path)?)?.log)
     }
 
@@ -179,23 +176,23 @@ impl ObservationLog {
     }
 
     /// The log's file.
-    pub fn path(&self) -> PathBuf {
+    pub(crate) fn path(&self) -> PathBuf {
         self.file.path().to_owned()
     }
 
     /// The run directory that it is in.
-    pub fn root(&self) -> PathBuf {
+    pub(crate) fn root(&self) -> PathBuf {
         self.file.path().ancestors().nth(2).unwrap_or(Path::new("")).to_owned()
     }
 
     /// What to tell the user about it, a sentence each.
-    pub fn notes(&self) -> Vec<String> {
+    pub(crate) fn notes(&self) -> Vec<String> {
         self.damage.notes(self.file.path())
     }
 
     /// Whether what is recorded under these numbers is of these scripts: false if the
     /// run that is recorded bred others at this place.
-    pub fn agrees(&self, scripts: impl IntoIterator<Item = (u32, u128)>) -> bool {
+    pub(crate) fn agrees(&self, scripts: impl IntoIterator<Item = (u32, u128)>) -> bool {
         scripts.into_iter().all(|(id, fingerprint)| {
             let same_number = self.numbers.get(&id).is_none_or(|&other| other == fingerprint);
             let number =
@@ -205,18 +202,18 @@ impl ObservationLog {
     }
 
     /// How many evaluations it holds.
-    pub fn evaluations(&self) -> usize {
+    pub(crate) fn evaluations(&self) -> usize {
         self.evaluations.len()
     }
 
     /// Whether the evaluation of this script is recorded.
-    pub fn contains(&self, fingerprint: u128) -> bool {
+    pub(crate) fn contains(&self, fingerprint: u128) -> bool {
         self.evaluations.contains_key(&fingerprint)
     }
 
     /// The fingerprints of all evaluated scripts with numbers below `id`, in no particular
     /// order.
-    pub fn fingerprints_before(&self, id: u32) -> impl Iterator<Item = u128> + '_ {
+    pub(crate) fn fingerprints_before(&self, id: u32) -> impl Iterator<Item = u128> + '_ {
         self.evaluations
             .iter()
             .filter(move |(_, (other, _))| *other < id)
@@ -224,7 +221,7 @@ impl ObservationLog {
     }
 
     /// Whether a script with this number or a later one was evaluated.
-    pub fn has_from(&self, id: u32) -> bool {
+    pub(crate) fn has_from(&self, id: u32) -> bool {
         self.highest >= Some(id)
             && self.evaluations.values().any(|(other, _)| (id..UNNUMBERED).contains(other))
     }
@@ -233,7 +230,7 @@ impl ObservationLog {
     ///
     /// # Errors
     /// [`RecordError::Damaged`] if the record does not hold what was written.
-    pub fn find(&self, fingerprint: u128) -> Result<Option<Recorded>, RecordError> {
+    pub(crate) fn find(&self, fingerprint: u128) -> Result<Option<Recorded>, RecordError> {
         Ok(self.find_with_details(fingerprint)?.map(|(recorded, _)| recorded))
     }
 
@@ -264,33 +261,33 @@ impl ObservationLog {
     }
 
     /// The recorded similarity of two scripts.
-    pub fn similarity(&self, one: u32, other: u32) -> Option<f64> {
+    pub(crate) fn similarity(&self, one: u32, other: u32) -> Option<f64> {
         self.similarities.get(&(one.min(other), one.max(other))).copied()
     }
 
     /// Whether the generation was finished, and how many offspring it had.
-    pub fn offspring(&self, generation: u32) -> Option<u32> {
+    pub(crate) fn offspring(&self, generation: u32) -> Option<u32> {
         self.generations.get(&generation).copied()
     }
 
     /// The last finished generation.
-    pub fn last_generation(&self) -> Option<u32> {
+    pub(crate) fn last_generation(&self) -> Option<u32> {
         self.generations.last_key_value().map(|(&generation, _)| generation)
     }
 
     /// Whether the generation, or what follows it, is recorded, whole or in part.
-    pub fn goes_on_with(&self, generation: u32) -> bool {
+    pub(crate) fn goes_on_with(&self, generation: u32) -> bool {
         self.last_generation().is_some_and(|last| last >= generation)
             || self.stopped.as_ref().is_some_and(|stopped| stopped.generation == generation)
     }
 
     /// Where the run stopped within a generation, if that is the last thing it did.
-    pub fn stopped_within(&self) -> Option<&StoppedWithin> {
+    pub(crate) fn stopped_within(&self) -> Option<&StoppedWithin> {
         self.stopped.as_ref()
     }
 
     /// What the run had used when the last frame was written.
-    pub fn spent(&self) -> Spent {
+    pub(crate) fn spent(&self) -> Spent {
         self.spent
     }
 

@@ -10,7 +10,7 @@ pub(crate) mod blocks;
 mod checkpoint;
 mod copy;
 
-pub mod format;
+pub(crate) mod format;
 mod frame;
 mod journal;
 mod lessons;
@@ -24,20 +24,20 @@ mod suspects;
 mod traces;
 
 pub(crate) use beginning::check_screening;
-pub use beginning::{read_environment, read_lines, read_seeds};
-pub use checkpoint::Checkpoint;
+pub(crate) use beginning::{read_environment, read_lines, read_seeds};
+pub(crate) use checkpoint::Checkpoint;
 pub(crate) use copy::{copy, copy_candidates, copy_search};
 
-pub use journal::{Journal, TOLD};
-pub use lessons::{Lesson, read_lessons};
+pub(crate) use journal::{Journal, TOLD};
+pub(crate) use lessons::{Lesson, read_lessons};
 pub(crate) use log::ScreeningDetails;
-pub use log::{Damage, ObservationLog, Recorded, Similarities, StoppedWithin};
+pub(crate) use log::{ObservationLog, Recorded, Similarities, StoppedWithin};
 pub(crate) use reader::read_records;
-pub use reader::{
+pub(crate) use reader::{
     DefectRun, RecordedDefect, read_defects, read_members, read_population, read_summary,
 };
-pub use recorder::{OBSERVATION_LOG, Recorder};
-pub use result_set::ResultSet;
+pub(crate) use recorder::{OBSERVATION_LOG, Recorder};
+pub(crate) use result_set::ResultSet;
 pub(crate) use scripts::ScriptLog;
-pub use suspects::{path_of as suspect_path, read_suspects};
-pub use traces::TraceStore;
+pub(crate) use suspects::{path_of as suspect_path, read_suspects};
+pub(crate) use traces::TraceStore;

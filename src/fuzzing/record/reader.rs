@@ -12,18 +12,12 @@ use crate::defects::store::views::{RECORD, RUNS, SCRIPT};
 use msf_support::storage::{RecordError, names, read_json};
 
 /// The summary of a run; `None` while it has none.
-///
-/// # Errors
-/// [`RecordError::Read`], [`RecordError::Damaged`].
-pub fn read_summary(root: &Path) -> Result<Option<Summary>, RecordError> {
+pub(crate) fn read_summary(root: &Path) -> Result<Option<Summary>, RecordError> {
     read_json(&root.join(names::SUMMARY))
 }
 
 /// The scripts of the final population, by their numbers.
-///
-/// # Errors
-/// [`RecordError::Read`].
-pub fn read_population(root: &Path) -> Result<BTreeMap<u32, PathBuf>, RecordError> {
+pub(crate) fn read_population(root: &Path) -> Result<BTreeMap<u32, PathBuf>, RecordError> {
     let folder = root.join(names::POPULATION);
     let mut scripts = BTreeMap::new();
     for entry in fs::read_dir(&folder).map_err(RecordError::read(&folder))? {
@@ -37,10 +31,7 @@ pub fn read_population(root: &Path) -> Result<BTreeMap<u32, PathBuf>, RecordErro
 
 /// The numbers of the scripts in the population: of the final one if the run `is_over`, else of
 /// the last checkpoint.
-///
-/// # Errors
-/// [`RecordError::Read`], [`RecordError::Damaged`].
-pub fn read_members(root: &Path, is_over: bool) -> Result<Vec<u32>, RecordError> {
+pub(crate) fn read_members(root: &Path, is_over: bool) -> Result<Vec<u32>, RecordError> {
     if is_over {
         return Ok(read_population(root)?.into_keys().collect());
     }
@@ -52,7 +43,7 @@ pub fn read_members(root: &Path, is_over: bool) -> Result<Vec<u32>, RecordError>
 
 /// A suspicion with what its folder holds.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RecordedDefect {
+pub(crate) struct RecordedDefect {
     /// The folder.
     pub folder: PathBuf,
     /// Where the suspicion stands.
@@ -68,7 +59,7 @@ pub struct RecordedDefect {
 
 /// A row of a suspicion's `runs.csv`, as far as readers need it. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct DefectRun {
+pub(crate) struct DefectRun {
     pub purpose: String,
     pub solver: String,
     pub limit_seconds: f64,
@@ -78,10 +69,7 @@ pub struct DefectRun {
 
 /// All suspicions, by number. Nothing is changed, so that another process may still work in the
 /// directory.
-///
-/// # Errors
-/// [`RecordError::Read`], [`RecordError::Damaged`].
-pub fn read_defects(root: &Path) -> Result<Vec<RecordedDefect>, RecordError> {
+pub(crate) fn read_defects(root: &Path) -> Result<Vec<RecordedDefect>, RecordError> {
     let mut defects = Vec::new();
     for (folder, record) in read_records(root)? {
         match RecordedDefect::read(&folder, record) {

@@ -27,13 +27,13 @@ use msf_support::storage::table::Table;
 use msf_support::storage::{RecordError, RunDirectory, internal_errors, names, version};
 
 /// The log within `observations/`.
-pub const OBSERVATION_LOG: &str = "log";
+pub(crate) const OBSERVATION_LOG: &str = "log";
 /// The traces within `observations/`.
 const TRACES: &str = "traces";
 
 /// Writes a run directory.
 #[derive(Debug)]
-pub struct Recorder {
+pub(crate) struct Recorder {
     directory: RunDirectory,
     log: ObservationLog,
     evaluations: Table<EvaluationRow>,
@@ -138,7 +138,7 @@ impl Recorder {
     }
 
     /// The run directory.
-    pub fn directory(&self) -> &RunDirectory {
+    pub(crate) fn directory(&self) -> &RunDirectory {
         &self.directory
     }
 
@@ -148,21 +148,18 @@ impl Recorder {
     }
 
     /// The evaluations recorded so far.
-    pub fn log(&self) -> &ObservationLog {
+    pub(crate) fn log(&self) -> &ObservationLog {
         &self.log
     }
 
     /// What is to be told of damage to the record, a sentence each.
-    pub fn notes(&self) -> Vec<String> {
+    pub(crate) fn notes(&self) -> Vec<String> {
         self.log.notes()
     }
 
     /// Forgets the checkpoint that [`Recorder::resume`] gave: the run begins anew on the recorded
     /// evaluations.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn begin_anew(&mut self) -> Result<(), RecordError> {
+    pub(crate) fn begin_anew(&mut self) -> Result<(), RecordError> {
         self.evaluations.keep_while(|_| false)?;
         self.generations.keep_while(|_| false)?;
         self.suspects.keep_until(None)?;
@@ -173,10 +170,7 @@ impl Recorder {
 
     /// Records that the run breeds others than it bred before, from this generation and this
     /// script on.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn rebred(
+    pub(crate) fn rebred(
         &mut self,
         generation: u32,
         first_id: u32,
@@ -187,12 +181,12 @@ impl Recorder {
     }
 
     /// The traces of the living.
-    pub fn traces(&self) -> &TraceStore {
+    pub(crate) fn traces(&self) -> &TraceStore {
         &self.traces
     }
 
     /// Whether a script of this class raises a suspicion that none of its class has raised.
-    pub fn wants_suspect(&self, suspicion: Suspicion, class: &str) -> bool {
+    pub(crate) fn wants_suspect(&self, suspicion: Suspicion, class: &str) -> bool {
         self.suspects.wants(suspicion, class)
     }
 
@@ -202,37 +196,36 @@ impl Recorder {
     }
 
     /// Saves a script on which a solver may be wrong.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn suspect(&mut self, row: &SuspectRow, script: &str) -> Result<(), RecordError> {
+    pub(crate) fn suspect(&mut self, row: &SuspectRow, script: &str) -> Result<(), RecordError> {
         self.suspects.add(row, script)
     }
 
     /// Keeps the script on which this program itself failed, with what the failure said.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn internal_error(&self, id: u32, message: &str, script: &str) -> Result<(), RecordError> {
+    pub(crate) fn internal_error(
+        &self,
+        id: u32,
+        message: &str,
+        script: &str,
+    ) -> Result<(), RecordError> {
         let folder = self.directory.path(names::INTERNAL_ERRORS);
         internal_errors::keep(&folder, &id.to_string(), message, script)
     }
 
     /// How many scripts this program failed on.
-    pub fn internal_errors(&self) -> u64 {
+    pub(crate) fn internal_errors(&self) -> u64 {
         internal_errors::count(&self.directory.path(names::INTERNAL_ERRORS))
     }
 
     /// What came after the search when this run stopped last, and the wall seconds of it; nothing
     /// of a new run, or of one whose summary cannot be read.
-    pub fn afterwards(&self) -> (Aftermath, f64) {
+    pub(crate) fn afterwards(&self) -> (Aftermath, f64) {
         let summary = read_summary(self.directory.root()).ok().flatten();
         summary.map(|summary| (summary.aftermath, summary.afterwards_seconds)).unwrap_or_default()
     }
 
     /// What the run had used when it stopped last: the log does not have what was confirmed after
     /// its last record, but the summary has, where there is one.
-    pub fn spent(&self) -> Spent {
+    pub(crate) fn spent(&self) -> Spent {
         let logged = self.log.spent();
         let Ok(Some(summary)) = read_summary(self.directory.root()) else { return logged };
         Spent {
@@ -244,24 +237,18 @@ impl Recorder {
     }
 
     /// What the run has learned so far.
-    pub fn lessons(&self) -> &[Lesson] {
+    pub(crate) fn lessons(&self) -> &[Lesson] {
         self.lessons.all()
     }
 
     /// Keeps a lesson, unless it is kept already.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn lesson(&mut self, lesson: &Lesson) -> Result<(), RecordError> {
+    pub(crate) fn lesson(&mut self, lesson: &Lesson) -> Result<(), RecordError> {
         self.lessons.add(lesson)
     }
 
     /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV
     /// has it (not where no lines were counted), the summary (last: where it is, all is).
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn result(
+    pub(crate) fn result(
         &self,
         population: &BTreeMap<String, String>,
         front: &[FrontRow],

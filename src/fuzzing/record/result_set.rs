@@ -9,7 +9,7 @@ use msf_support::storage::{RecordError, RunDirectory, names, read_rows};
 
 /// The growing table.
 #[derive(Debug)]
-pub struct ResultSet {
+pub(crate) struct ResultSet {
     table: Table<ResultRow>,
     rows: BTreeMap<u32, ResultRow>,
 }
@@ -17,10 +17,7 @@ pub struct ResultSet {
 impl ResultSet {
     /// Opens the table of a run, or makes it. Rows that were measured at another limit are dropped:
     /// they do not compare.
-    ///
-    /// # Errors
-    /// [`RecordError`].
-    pub fn open(directory: &RunDirectory, limit_seconds: f64) -> Result<Self, RecordError> {
+    pub(crate) fn open(directory: &RunDirectory, limit_seconds: f64) -> Result<Self, RecordError> {
         let path = directory.path(names::RESULT_SET);
         let mut table = Table::open(&path)?;
         table.keep_while(|row: &ResultRow| row.limit_seconds == limit_seconds)?;
@@ -29,15 +26,12 @@ impl ResultSet {
     }
 
     /// What is there, by the scripts' numbers.
-    pub fn rows(&self) -> &BTreeMap<u32, ResultRow> {
+    pub(crate) fn rows(&self) -> &BTreeMap<u32, ResultRow> {
         &self.rows
     }
 
     /// Adds a row, unless its script has one.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn add(&mut self, row: ResultRow) -> Result<(), RecordError> {
+    pub(crate) fn add(&mut self, row: ResultRow) -> Result<(), RecordError> {
         if !self.rows.contains_key(&row.id) {
             self.table.append(&row)?;
             self.rows.insert(row.id, row);

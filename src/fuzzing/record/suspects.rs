@@ -83,16 +83,13 @@ impl SuspectStore {
 }
 
 /// Where a suspect's script is, in the target's dialect.
-pub fn path_of(root: &Path, id: u32) -> PathBuf {
+pub(crate) fn path_of(root: &Path, id: u32) -> PathBuf {
     root.join(names::SUSPECTS).join(format!("{id:06}.smt2"))
 }
 
 /// The suspects of the run in `root`, in the order in which they were found; none of a run that
 /// kept none.
-///
-/// # Errors
-/// [`RecordError::Read`], [`RecordError::Damaged`].
-pub fn read_suspects(root: &Path) -> Result<Vec<SuspectRow>, RecordError> {
+pub(crate) fn read_suspects(root: &Path) -> Result<Vec<SuspectRow>, RecordError> {
     read_rows(&root.join(names::SUSPECT_TABLE))
 }
 

@@ -8,7 +8,7 @@ use msf_support::storage::file::write_atomically;
 
 /// The folder of traces, one file per script.
 #[derive(Debug)]
-pub struct TraceStore {
+pub(crate) struct TraceStore {
     folder: PathBuf,
 }
 
@@ -26,16 +26,13 @@ impl TraceStore {
     /// Keeps a script's trace, so that it survives a power cut. On a local disk that takes 0.4
     /// to 0.9 ms more than a plain write (traces of 4 KB to 2 MB), and the evaluation before it
     /// seconds.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn save(&self, id: u32, trace: &Trace) -> Result<(), RecordError> {
+    pub(crate) fn save(&self, id: u32, trace: &Trace) -> Result<(), RecordError> {
         write_atomically(&self.path(id), &trace.encode())
     }
 
     /// A script's trace, which has so many lines; `None` if it was not kept, or is damaged: it
     /// can be made again.
-    pub fn load(&self, id: u32, lines: u64) -> Option<Trace> {
+    pub(crate) fn load(&self, id: u32, lines: u64) -> Option<Trace> {
         let path = self.path(id);
         let trace = match std::fs::read(&path) {
             Ok(bytes) => Trace::decode_of_length(&bytes, lines)

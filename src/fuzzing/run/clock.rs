@@ -75,7 +75,7 @@ impl Clock {
 }
 
 /// CPU seconds, user and system, of this process.
-pub fn own_cpu_seconds() -> f64 {
+pub(crate) fn own_cpu_seconds() -> f64 {
     cpu_seconds().0
 }
 

@@ -6,7 +6,7 @@ use msf_support::storage::RecordError;
 
 /// Our own fault, or the machine's; never a solver's failure, which is data.
 #[derive(Debug, thiserror::Error)]
-pub enum FuzzRunError {
+pub(crate) enum FuzzRunError {
     /// The record could not be written or read.
     #[error(transparent)]
     Record(#[from] RecordError),

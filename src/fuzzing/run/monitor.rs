@@ -8,7 +8,7 @@ use msf_solvers::evaluate::evaluation::{Evaluated, ScriptId};
 
 /// What one job does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Doing {
+pub(crate) enum Doing {
     /// It evaluates nothing.
     Waiting,
     /// It evaluates this script.
@@ -17,7 +17,7 @@ pub enum Doing {
 
 /// Where a run stands.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Progress {
+pub(crate) struct Progress {
     /// The generation that is evaluated.
     pub generation: u32,
     /// Evaluations so far.
@@ -58,7 +58,7 @@ pub struct Progress {
 }
 
 /// Watches. All methods return quickly; they are called from several threads.
-pub trait Monitor: Sync {
+pub(crate) trait Monitor: Sync {
     /// A job begins or ends something.
     fn job(&self, job: usize, doing: Doing);
     /// An evaluation has ended.

@@ -15,7 +15,7 @@ use msf_support::storage::{RecordError, names};
 
 /// How a run ended.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Report {
+pub(crate) struct Report {
     /// Why it stopped.
     pub reason: StopReason,
     /// The run in numbers.

@@ -96,7 +96,7 @@ pub(crate) enum Among {
 }
 
 /// A way to compare two traces: symmetric, from 0 to 1.
-pub type CompareTraces<'a> = &'a (dyn Fn(&Trace, &Trace) -> f64 + Sync);
+pub(super) type CompareTraces<'a> = &'a (dyn Fn(&Trace, &Trace) -> f64 + Sync);
 
 /// What a run works with.
 #[derive(Clone, Copy)]

@@ -21,7 +21,10 @@ const LINES_UNIT: f64 = 1000.0;
 /// (the coverage *score* depends on the rest of the run and would not compare); 1 − complexity
 /// ⁄ 1000. So one member that scores half of the maximum, covers 14,000 lines and has complexity 20
 /// gives 0.5 × 14 × 0.98.
-pub fn hypervolume_of(members: impl Iterator<Item = (f64, u64, u64)>, limit: Duration) -> f64 {
+pub(crate) fn hypervolume_of(
+    members: impl Iterator<Item = (f64, u64, u64)>,
+    limit: Duration,
+) -> f64 {
     let points: Vec<Objectives> = members
         .map(|(t_score, lines, complexity)| {
             let time = t_score / (2.0 * limit.as_secs_f64());

@@ -8,7 +8,7 @@ use super::setup::Source;
 
 /// Why a run stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StopReason {
+pub(crate) enum StopReason {
     /// The budget of wall time, or that of solver time, is used up.
     Budget,
     /// All generations are done.
@@ -31,7 +31,7 @@ pub enum StopReason {
 
 impl StopReason {
     /// The word in `summary.json`.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             StopReason::Budget => "budget",
             StopReason::Generations => "generations",

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 /// The time of a run so far. All but the first are CPU seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Usage {
+pub(crate) struct Usage {
     pub(crate) elapsed: Duration,
     /// Of this program and all solvers.
     pub(crate) all: f64,

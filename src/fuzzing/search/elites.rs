@@ -13,7 +13,7 @@ use msf_support::random::{FuzzRng, below, chance};
 
 /// How good a script is, among those of its cell.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Quality {
+pub(crate) struct Quality {
     /// Whether it is a defect, as far as one evaluation says.
     pub slow: bool,
     /// How far the target is behind the reference, 0 to 1: what counts among quick scripts.
@@ -42,7 +42,7 @@ impl Quality {
 
 /// A script that is, or wants to be, an elite. Those that are stand first, one for each cell.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Candidate<C> {
+pub(crate) struct Candidate<C> {
     /// Its cell.
     pub cell: C,
     /// How good it is in it.
@@ -55,7 +55,7 @@ pub struct Candidate<C> {
 
 /// An elite of the next generation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Elite {
+pub(crate) struct Elite {
     /// The position of the candidate.
     pub index: usize,
     /// How many offspring of its cell led nowhere by now.
@@ -70,7 +70,11 @@ pub struct Elite {
 /// reduction is for. A cell keeps its charge when its elite is replaced, but for a quick one by a
 /// slow one. Of more than `most` cells those stay that are slow, then those whose offspring led
 /// nowhere the fewest times, then the newer.
-pub fn survivors<C: Ord>(candidates: &[Candidate<C>], elites: usize, most: usize) -> Vec<Elite> {
+pub(crate) fn survivors<C: Ord>(
+    candidates: &[Candidate<C>],
+    elites: usize,
+    most: usize,
+) -> Vec<Elite> {
     let (incumbents, newcomers) = candidates.split_at(elites.min(candidates.len()));
     let holders: BTreeMap<&C, usize> =
         incumbents.iter().zip(0..).map(|(each, index)| (&each.cell, index)).collect();
@@ -111,7 +115,7 @@ pub fn survivors<C: Ord>(candidates: &[Candidate<C>], elites: usize, most: usize
 
 /// Chooses `count` parents among elites whose cells have had so many fruitless offspring: each with
 /// a probability in proportion to 1 ⁄ (1 + them).
-pub fn parents(fruitless: &[u32], count: usize, rng: &mut FuzzRng) -> Vec<usize> {
+pub(crate) fn parents(fruitless: &[u32], count: usize, rng: &mut FuzzRng) -> Vec<usize> {
     if fruitless.is_empty() {
         return Vec::new();
     }

@@ -8,7 +8,7 @@ use super::Objectives;
 ///
 /// Sweeps the third objective downwards: between two heights, the volume is the height times the
 /// area that the points above dominate in the other two. Cubic at worst; fronts are small.
-pub fn hypervolume(points: &[Objectives], reference: Objectives) -> f64 {
+pub(crate) fn hypervolume(points: &[Objectives], reference: Objectives) -> f64 {
     let mut above: Vec<[f64; 3]> = points
         .iter()
         .map(|point| std::array::from_fn(|axis| point.0[axis] - reference.0[axis]))

@@ -7,16 +7,16 @@
 
 pub(crate) mod corpus;
 pub(crate) mod design;
-pub mod elites;
-pub mod hypervolume;
-pub mod nsga2;
+pub(crate) mod elites;
+pub(crate) mod hypervolume;
+pub(crate) mod nsga2;
 mod objectives;
 pub(crate) mod reach;
 pub(crate) mod niches;
-pub mod single_objective;
+pub(crate) mod single_objective;
 pub(crate) mod templates;
 mod variant;
 
 pub(crate) use objectives::dominates;
-pub use objectives::{Measured, Objectives};
+pub(crate) use objectives::{Measured, Objectives};
 pub(crate) use variant::Variant;

@@ -15,7 +15,7 @@ pub struct Measured {
 
 /// A point in objective space: runtime, coverage, simplicity. **All three are maximised.**
 #[derive(Clone, Copy, Debug, PartialEq, Default)]
-pub struct Objectives(pub [f64; 3]);
+pub(crate) struct Objectives(pub [f64; 3]);
 
 impl AsRef<[f64]> for Objectives {
     fn as_ref(&self) -> &[f64] {

@@ -10,25 +10,25 @@ use rand::seq::SliceRandom;
 use rand::{Rng, RngExt};
 
 /// How many scripts a world has (`stringbreak`).
-pub const WORLD: usize = 10;
+pub(crate) const WORLD: usize = 10;
 
 /// How many of a world survive (`stringbreak`).
-pub const SURVIVORS: usize = 3;
+pub(crate) const SURVIVORS: usize = 3;
 
 /// How often a child is mutated before it is tried (`stringbreak`: four rounds, each with a random
 /// mutator).
-pub const MUTATION_ROUNDS: usize = 4;
+pub(crate) const MUTATION_ROUNDS: usize = 4;
 
 /// How often `stringbreak` times a script, of which the median counts.
-pub const TIMINGS: u32 = 8;
+pub(crate) const TIMINGS: u32 = 8;
 
 /// How many children the survivors of a world have: as many as complete the next one.
-pub fn children(survivors: usize) -> usize {
+pub(crate) fn children(survivors: usize) -> usize {
     WORLD.saturating_sub(survivors)
 }
 
 /// Chooses the parent of each of `count` children uniformly among `size` survivors.
-pub fn uniform_parents(size: usize, count: usize, rng: &mut impl Rng) -> Vec<usize> {
+pub(crate) fn uniform_parents(size: usize, count: usize, rng: &mut impl Rng) -> Vec<usize> {
     if size == 0 {
         return Vec::new();
     }
@@ -37,7 +37,7 @@ pub fn uniform_parents(size: usize, count: usize, rng: &mut impl Rng) -> Vec<usi
 
 /// The members of a world that survive (their positions, ascending): the slowest, by their times in
 /// seconds. Chance decides among equally slow ones.
-pub fn survivors(world: &[(usize, f64)], rng: &mut impl Rng) -> Vec<usize> {
+pub(crate) fn survivors(world: &[(usize, f64)], rng: &mut impl Rng) -> Vec<usize> {
     let mut order = world.to_vec();
     order.shuffle(rng);
     first_survivors(order)
@@ -55,7 +55,7 @@ pub(crate) fn first_survivors(mut order: Vec<(usize, f64)>) -> Vec<usize> {
 /// The `size` slowest of all (their positions, ascending), by their times in seconds: the result of
 /// the search so far. Who is in `always` is among them, and a tie goes to the lower position, that
 /// is the older.
-pub fn slowest(times: &[f64], always: &[usize], size: usize) -> Vec<usize> {
+pub(crate) fn slowest(times: &[f64], always: &[usize], size: usize) -> Vec<usize> {
     let mut order: Vec<usize> = (0..times.len()).collect();
     order.sort_by(|&one, &other| {
         let by_place = always.contains(&other).cmp(&always.contains(&one));

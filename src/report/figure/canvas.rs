@@ -19,19 +19,19 @@ use plotters_backend::{
 
 use super::letters::letters;
 use super::palette::Ink;
-pub use super::palette::{Shape, Stroke};
+pub(crate) use super::palette::{Shape, Stroke};
 
 /// A place: figure units to the right and downwards.
-pub type Point = (f64, f64);
+pub(crate) type Point = (f64, f64);
 
 /// Steps of `plotters` in a figure unit: its own are whole pixels.
-pub const STEPS: f64 = 10.0;
+pub(crate) const STEPS: f64 = 10.0;
 
 /// More than any drawing's height, figure units.
 const HIGHEST: f64 = 1e6;
 
 /// A length in steps.
-pub fn steps(length: f64) -> i32 {
+pub(crate) fn steps(length: f64) -> i32 {
     (length * STEPS).round() as i32
 }
 
@@ -41,7 +41,7 @@ fn at((x, y): Point) -> BackendCoord {
 
 /// Where a text stands relative to its place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Align {
+pub(crate) enum Align {
     Start,
     Middle,
     End,
@@ -49,7 +49,7 @@ pub enum Align {
 
 /// One thing that is drawn; lengths and places are in steps.
 #[derive(Clone, Debug, PartialEq)]
-pub enum What {
+pub(crate) enum What {
     Line {
         points: Vec<BackendCoord>,
         width: u32,
@@ -73,7 +73,7 @@ pub enum What {
 
 /// One thing with its look.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Mark {
+pub(crate) struct Mark {
     /// The thing.
     pub what: What,
     /// Its colour.
@@ -86,7 +86,7 @@ pub struct Mark {
 
 /// A finished drawing.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Drawing {
+pub(crate) struct Drawing {
     /// Figure units.
     pub width: f64,
     /// Figure units.
@@ -97,7 +97,7 @@ pub struct Drawing {
 
 /// The backend of `plotters` that keeps what is drawn. Clones share it.
 #[derive(Clone, Debug)]
-pub struct Recorder {
+pub(crate) struct Recorder {
     size: (u32, u32),
     marks: Rc<RefCell<Vec<Mark>>>,
 }
@@ -211,7 +211,7 @@ impl DrawingBackend for Recorder {
 
 /// A drawing that is being made, or a part of one: what is drawn on a part is on the whole.
 #[derive(Clone)]
-pub struct Canvas {
+pub(crate) struct Canvas {
     /// Figure units.
     pub width: f64,
     /// Figure units.
@@ -261,7 +261,7 @@ pub(super) fn draw_line<C: CoordTranslate>(
 
 impl Canvas {
     /// An empty canvas.
-    pub fn new(width: f64, height: f64) -> Self {
+    pub(crate) fn new(width: f64, height: f64) -> Self {
         let marks = Rc::default();
         let size = (steps(width) as u32, steps(height) as u32);
         let recorder = Recorder { size, marks: Rc::clone(&marks) };
@@ -270,40 +270,40 @@ impl Canvas {
 
     /// An empty canvas whose height is to be set when it is known: `plotters` moves what lies
     /// outside an area to its edge.
-    pub fn of_width(width: f64) -> Self {
+    pub(crate) fn of_width(width: f64) -> Self {
         Canvas { height: 0.0, ..Self::new(width, HIGHEST) }
     }
 
     /// A part of it, which has its own places.
     #[must_use]
-    pub fn part(&self, corner: Point, (width, height): (f64, f64)) -> Self {
+    pub(crate) fn part(&self, corner: Point, (width, height): (f64, f64)) -> Self {
         let area = self.area.clone().shrink(at(corner), at((width, height)));
         Canvas { width, height, area, marks: Rc::clone(&self.marks) }
     }
 
     /// What was drawn.
-    pub fn finish(self) -> Drawing {
+    pub(crate) fn finish(self) -> Drawing {
         Drawing { width: self.width, height: self.height, marks: self.marks.take() }
     }
 
     /// Draws a line.
-    pub fn path(&self, points: Vec<Point>, stroke: Stroke) {
+    pub(crate) fn path(&self, points: Vec<Point>, stroke: Stroke) {
         draw_line(&self.area, points.into_iter().map(at).collect(), stroke);
     }
 
     /// Fills an area.
-    pub fn fill(&self, corners: Vec<Point>, ink: Ink, opacity: f64) {
+    pub(crate) fn fill(&self, corners: Vec<Point>, ink: Ink, opacity: f64) {
         let corners: Vec<BackendCoord> = corners.into_iter().map(at).collect();
         draw(&self.area, &Polygon::new(corners, ink.colour().mix(opacity)));
     }
 
     /// Fills a rectangle between two corners.
-    pub fn bar(&self, (left, top): Point, (right, bottom): Point, ink: Ink, opacity: f64) {
+    pub(crate) fn bar(&self, (left, top): Point, (right, bottom): Point, ink: Ink, opacity: f64) {
         self.fill(vec![(left, top), (right, top), (right, bottom), (left, bottom)], ink, opacity);
     }
 
     /// Draws a round dot.
-    pub fn dot(&self, centre: Point, radius: f64, ink: Ink, opacity: f64) {
+    pub(crate) fn dot(&self, centre: Point, radius: f64, ink: Ink, opacity: f64) {
         draw(
             &self.area,
             &Circle::new(at(centre), steps(radius), ink.colour().mix(opacity).filled()),
@@ -311,7 +311,7 @@ impl Canvas {
     }
 
     /// Draws a marker, and says what a reader who points at it is told.
-    pub fn marker(&self, centre: Point, shape: Shape, radius: f64, ink: Ink, title: &str) {
+    pub(crate) fn marker(&self, centre: Point, shape: Shape, radius: f64, ink: Ink, title: &str) {
         if shape == Shape::Circle {
             self.dot(centre, radius, ink, 1.0);
         } else {
@@ -327,12 +327,19 @@ impl Canvas {
     }
 
     /// Writes a line of text; `place` is on its base line.
-    pub fn text(&self, place: Point, text: impl Into<String>, size: f64, align: Align, ink: Ink) {
+    pub(crate) fn text(
+        &self,
+        place: Point,
+        text: impl Into<String>,
+        size: f64,
+        align: Align,
+        ink: Ink,
+    ) {
         self.write(place, text.into(), size, align, ink, FontTransform::None);
     }
 
     /// Writes a line of text that runs upwards, its middle at `place`.
-    pub fn text_upwards(&self, place: Point, text: impl Into<String>, size: f64, ink: Ink) {
+    pub(crate) fn text_upwards(&self, place: Point, text: impl Into<String>, size: f64, ink: Ink) {
         self.write(place, text.into(), size, Align::Middle, ink, FontTransform::Rotate270);
     }
 

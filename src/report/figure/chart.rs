@@ -8,19 +8,19 @@ use plotters::style::TextStyle;
 
 use super::canvas::{Align, Canvas, Drawing, Point, Recorder, STEPS, draw, draw_line, steps};
 use super::letters::letters;
-pub use super::letters::text_width;
+pub(crate) use super::letters::text_width;
 use super::palette::{Ink, Shape, Stroke};
 use super::scale::Scale;
 
 /// The height of letters, figure units.
-pub const LETTER: f64 = 12.0;
+pub(crate) const LETTER: f64 = 12.0;
 const SMALL: f64 = 11.0;
 const LEGEND_LINE: f64 = 18.0;
 const SWATCH: f64 = 26.0;
 
 /// A rectangle of the canvas.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Frame {
+pub(crate) struct Frame {
     pub left: f64,
     pub top: f64,
     pub right: f64,
@@ -29,21 +29,21 @@ pub struct Frame {
 
 /// An axis: what it shows, with its unit, and its range.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Axis {
+pub(crate) struct Axis {
     pub title: String,
     pub scale: Scale,
 }
 
 impl Axis {
     /// An axis.
-    pub fn new(title: impl Into<String>, scale: Scale) -> Self {
+    pub(crate) fn new(title: impl Into<String>, scale: Scale) -> Self {
         Axis { title: title.into(), scale }
     }
 }
 
 /// What stands before a legend's label.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Swatch {
+pub(crate) enum Swatch {
     Line(Stroke),
     Marker(Shape, Ink),
     Dot(Ink),
@@ -53,7 +53,7 @@ pub enum Swatch {
 
 /// A legend's entry.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Entry {
+pub(crate) struct Entry {
     pub swatch: Swatch,
     pub label: String,
 }
@@ -69,7 +69,7 @@ fn place(canvas: &Canvas, plot: &Plot, values: (f64, f64)) -> Point {
 }
 
 /// A chart that is being drawn.
-pub struct Chart {
+pub(crate) struct Chart {
     /// Where it stands.
     pub canvas: Canvas,
     /// Where the data are. Changing it does not move the axes.
@@ -87,12 +87,12 @@ impl std::fmt::Debug for Chart {
 
 impl Chart {
     /// A chart of a size in figure units, with its axes, grid and legend.
-    pub fn new((width, height): (f64, f64), x: &Axis, y: &Axis, legend: &[Entry]) -> Self {
+    pub(crate) fn new((width, height): (f64, f64), x: &Axis, y: &Axis, legend: &[Entry]) -> Self {
         Self::on(Canvas::new(width, height), x, y, legend)
     }
 
     /// A chart that fills a canvas.
-    pub fn on(canvas: Canvas, x: &Axis, y: &Axis, legend: &[Entry]) -> Self {
+    pub(crate) fn on(canvas: Canvas, x: &Axis, y: &Axis, legend: &[Entry]) -> Self {
         let widest =
             y.scale.ticks(5).iter().map(|tick| text_width(&tick.label, LETTER)).fold(0.0, f64::max);
         let left = 34.0 + widest;
@@ -137,32 +137,32 @@ impl Chart {
     }
 
     /// What was drawn.
-    pub fn finish(self) -> Drawing {
+    pub(crate) fn finish(self) -> Drawing {
         self.canvas.finish()
     }
 
     /// The place of a pair of values on the chart's canvas.
-    pub fn at(&self, values: (f64, f64)) -> Point {
+    pub(crate) fn at(&self, values: (f64, f64)) -> Point {
         place(&self.canvas, &self.plot, values)
     }
 
     /// Draws a line through pairs of values.
-    pub fn line(&self, values: &[(f64, f64)], stroke: Stroke) {
+    pub(crate) fn line(&self, values: &[(f64, f64)], stroke: Stroke) {
         draw_line(&self.plot, values.to_vec(), stroke);
     }
 
     /// Fills the area between pairs of values.
-    pub fn area(&self, values: &[(f64, f64)], ink: Ink, opacity: f64) {
+    pub(crate) fn area(&self, values: &[(f64, f64)], ink: Ink, opacity: f64) {
         draw(&self.plot, &Polygon::new(values.to_vec(), ink.colour().mix(opacity)));
     }
 
     /// Draws a marker at a pair of values.
-    pub fn marker(&self, at: (f64, f64), shape: Shape, radius: f64, ink: Ink, title: &str) {
+    pub(crate) fn marker(&self, at: (f64, f64), shape: Shape, radius: f64, ink: Ink, title: &str) {
         self.canvas.marker(self.at(at), shape, radius, ink, title);
     }
 
     /// Draws a vertical line through the whole frame, with a label at its upper end.
-    pub fn vertical(&self, x: f64, label: &str) {
+    pub(crate) fn vertical(&self, x: f64, label: &str) {
         let stroke = Stroke::solid(Ink::Text, 1.2).dashed(Some((5.0, 3.0)));
         self.line(&[(x, self.y.high), (x, self.y.low)], stroke);
         let (place, top) = self.at((x, self.y.high));
@@ -172,7 +172,7 @@ impl Chart {
     }
 
     /// Draws a horizontal line through the whole frame, with a label at its left end.
-    pub fn horizontal(&self, y: f64, label: &str) {
+    pub(crate) fn horizontal(&self, y: f64, label: &str) {
         let stroke = Stroke::solid(Ink::Text, 1.2).dashed(Some((5.0, 3.0)));
         self.line(&[(self.x.low, y), (self.x.high, y)], stroke);
         let (left, place) = self.at((self.x.low, y));
@@ -183,7 +183,7 @@ impl Chart {
 }
 
 /// Draws a legend in as many lines as it needs, and answers where it ends.
-pub fn draw_legend(canvas: &Canvas, entries: &[Entry], left: f64) -> f64 {
+pub(crate) fn draw_legend(canvas: &Canvas, entries: &[Entry], left: f64) -> f64 {
     let (mut x, mut y) = (left, if entries.is_empty() { 0.0 } else { 14.0 });
     for entry in entries {
         let width = SWATCH + 6.0 + text_width(&entry.label, LETTER) + 16.0;

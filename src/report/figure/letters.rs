@@ -25,6 +25,6 @@ pub(super) fn letters(size: f64) -> FontDesc<'static> {
 const WIDER: f64 = 1.15;
 
 /// How wide a text may be, in the unit of `size`.
-pub fn text_width(text: &str, size: f64) -> f64 {
+pub(crate) fn text_width(text: &str, size: f64) -> f64 {
     letters(size * LINE).box_size(text).map_or(0.0, |(width, _)| WIDER * f64::from(width) / STEPS)
 }

@@ -1,14 +1,14 @@
 //! One small type for every plot: what it shows, in words, in a drawing and in numbers.
 
-pub mod canvas;
-pub mod chart;
+pub(crate) mod canvas;
+pub(crate) mod chart;
 mod columns;
-pub mod letters;
-pub mod palette;
-pub mod png;
-pub mod scale;
-pub mod space;
-pub mod svg;
+pub(crate) mod letters;
+pub(crate) mod palette;
+pub(crate) mod png;
+pub(crate) mod scale;
+pub(crate) mod space;
+pub(crate) mod svg;
 
 use canvas::Drawing;
 pub(crate) use columns::Columns;
@@ -16,7 +16,7 @@ use msf_support::spreadsheet;
 
 /// A plot.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Figure {
+pub(crate) struct Figure {
     /// Its name in file names and links: letters, digits and hyphens.
     pub name: &'static str,
     /// What it shows, in a few words.
@@ -31,7 +31,7 @@ pub struct Figure {
 
 /// A table of what was plotted.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Data {
+pub(crate) struct Data {
     /// Names of the columns, with units.
     pub columns: Vec<&'static str>,
     /// The rows.
@@ -40,17 +40,17 @@ pub struct Data {
 
 impl Data {
     /// A table without rows.
-    pub fn new(columns: &[&'static str]) -> Self {
+    pub(crate) fn new(columns: &[&'static str]) -> Self {
         Data { columns: columns.to_vec(), rows: Vec::new() }
     }
 
     /// Adds a row.
-    pub fn push<const N: usize>(&mut self, row: [String; N]) {
+    pub(crate) fn push<const N: usize>(&mut self, row: [String; N]) {
         self.rows.push(row.into());
     }
 
     /// The table as CSV.
-    pub fn csv(&self) -> Vec<u8> {
+    pub(crate) fn csv(&self) -> Vec<u8> {
         spreadsheet::csv(&self.columns, &self.rows)
     }
 }

@@ -7,7 +7,7 @@ use super::canvas::Point;
 
 /// What a mark is, which decides its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ink {
+pub(crate) enum Ink {
     /// Text and axes.
     Text,
     /// Text and lines of less weight.
@@ -40,18 +40,18 @@ const SERIES: [(u32, u32); SERIES_COLOURS] = [
 ];
 
 /// How many series have a colour of their own.
-pub const SERIES_COLOURS: usize = 10;
+pub(crate) const SERIES_COLOURS: usize = 10;
 
 impl Ink {
     /// All inks, once each.
-    pub fn all() -> impl Iterator<Item = Ink> {
+    pub(crate) fn all() -> impl Iterator<Item = Ink> {
         [Ink::Text, Ink::Muted, Ink::Grid, Ink::Paper, Ink::Alarm]
             .into_iter()
             .chain((0..SERIES_COLOURS).map(Ink::Series))
     }
 
     /// The ink's name in style sheets.
-    pub fn name(self) -> String {
+    pub(crate) fn name(self) -> String {
         match self {
             Ink::Text => "text".into(),
             Ink::Muted => "muted".into(),
@@ -74,18 +74,18 @@ impl Ink {
     }
 
     /// The colour in the light theme, which is the one that `plotters` draws with.
-    pub fn colour(self) -> RGBColor {
+    pub(crate) fn colour(self) -> RGBColor {
         let [_, red, green, blue] = self.themes().0.to_be_bytes();
         RGBColor(red, green, blue)
     }
 
     /// The ink of a colour of the light theme.
-    pub fn of((red, green, blue): (u8, u8, u8)) -> Self {
+    pub(crate) fn of((red, green, blue): (u8, u8, u8)) -> Self {
         Ink::all().find(|ink| ink.colour() == RGBColor(red, green, blue)).unwrap_or(Ink::Text)
     }
 
     /// The colours of the light and the dark theme, as style sheets write them.
-    pub fn hex(self) -> (String, String) {
+    pub(crate) fn hex(self) -> (String, String) {
         let (light, dark) = self.themes();
         (format!("#{light:06x}"), format!("#{dark:06x}"))
     }
@@ -93,7 +93,7 @@ impl Ink {
 
 /// A line's look.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Stroke {
+pub(crate) struct Stroke {
     /// Its colour.
     pub ink: Ink,
     /// Its width, figure units.
@@ -106,19 +106,19 @@ pub struct Stroke {
 
 impl Stroke {
     /// A solid line.
-    pub fn solid(ink: Ink, width: f64) -> Self {
+    pub(crate) fn solid(ink: Ink, width: f64) -> Self {
         Stroke { ink, width, dash: None, opacity: 1.0 }
     }
 
     /// The same with dashes.
     #[must_use]
-    pub fn dashed(self, dash: Option<(f64, f64)>) -> Self {
+    pub(crate) fn dashed(self, dash: Option<(f64, f64)>) -> Self {
         Stroke { dash, ..self }
     }
 }
 
 /// The dashes of a series' line.
-pub fn dash(series: usize) -> Option<(f64, f64)> {
+pub(crate) fn dash(series: usize) -> Option<(f64, f64)> {
     const DASHES: [Option<(f64, f64)>; SERIES_COLOURS] = [
         None,
         Some((7.0, 3.0)),
@@ -138,7 +138,7 @@ pub fn dash(series: usize) -> Option<(f64, f64)> {
 
 /// The shapes of markers, in the order in which series take them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shape {
+pub(crate) enum Shape {
     Circle,
     Square,
     Triangle,
@@ -149,7 +149,7 @@ pub enum Shape {
 
 impl Shape {
     /// The shape of the series of this number.
-    pub fn of_series(series: usize) -> Self {
+    pub(crate) fn of_series(series: usize) -> Self {
         const SHAPES: [Shape; 5] =
             [Shape::Circle, Shape::Square, Shape::Triangle, Shape::Diamond, Shape::Pentagon];
         // Where the colours begin again, the shapes shift by one.
@@ -157,7 +157,7 @@ impl Shape {
     }
 
     /// The corners of a shape, around the origin, for a radius of 1. All shapes look equally large.
-    pub fn corners(self) -> Vec<Point> {
+    pub(crate) fn corners(self) -> Vec<Point> {
         let ring = |corners: u32, radius: fn(u32) -> f64, turn: f64| {
             let corner = move |number: u32| {
                 let angle = std::f64::consts::TAU * (f64::from(number) / f64::from(corners) + turn);

@@ -16,7 +16,7 @@ const FINER: usize = 2;
 
 /// Why a drawing cannot be made into a picture.
 #[derive(Debug, thiserror::Error)]
-pub enum PngError {
+pub(crate) enum PngError {
     /// `plotters` cannot draw it.
     #[error("the picture cannot be drawn: {0}")]
     Draw(String),
@@ -27,16 +27,13 @@ pub enum PngError {
 
 /// The font of pictures.
 #[derive(Debug)]
-pub struct Letters {
+pub(crate) struct Letters {
     pub(crate) font: FontRef<'static>,
 }
 
 impl Letters {
     /// The built-in font.
-    ///
-    /// # Errors
-    /// [`PngError::Draw`] if it cannot be read.
-    pub fn built_in() -> Result<Self, PngError> {
+    pub(crate) fn built_in() -> Result<Self, PngError> {
         Ok(Letters { font: FontRef::try_from_slice(epaint_default_fonts::UBUNTU_LIGHT)? })
     }
 
@@ -53,10 +50,7 @@ impl From<ab_glyph::InvalidFont> for PngError {
 }
 
 /// The drawing as a PNG file in the light theme, with two pixels per figure unit.
-///
-/// # Errors
-/// [`PngError`]
-pub fn write(drawing: &Drawing) -> Result<Vec<u8>, PngError> {
+pub(crate) fn write(drawing: &Drawing) -> Result<Vec<u8>, PngError> {
     let (width, height) = (drawing.width as usize * SCALE, drawing.height as usize * SCALE);
     let (wide, high) = (width * FINER, height * FINER);
     // White, which is the paper's colour.

@@ -8,7 +8,7 @@ use msf_support::number;
 
 /// How values are laid out on an axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Layout {
+pub(crate) enum Layout {
     /// Equal differences are equally long.
     Linear,
     /// Equal ratios are equally long.
@@ -17,7 +17,7 @@ pub enum Layout {
 
 /// An axis's range and layout.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Scale {
+pub(crate) struct Scale {
     /// The layout.
     pub layout: Layout,
     /// The least value.
@@ -28,7 +28,7 @@ pub struct Scale {
 
 /// A tick of an axis.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Tick {
+pub(crate) struct Tick {
     /// Where it stands.
     pub value: f64,
     /// What is written at it; empty for a small tick.
@@ -37,7 +37,7 @@ pub struct Tick {
 
 impl Scale {
     /// A linear axis that holds all finite `values`, from a round number to a round number.
-    pub fn linear(values: impl IntoIterator<Item = f64>) -> Self {
+    pub(crate) fn linear(values: impl IntoIterator<Item = f64>) -> Self {
         let (low, high) = extent(values).unwrap_or((0.0, 1.0));
         let (low, high) =
             if low < high { (low, high) } else { (low.min(0.0), low.max(0.0).max(low + 1.0)) };
@@ -50,18 +50,18 @@ impl Scale {
     }
 
     /// The same, from 0.
-    pub fn linear_from_zero(values: impl IntoIterator<Item = f64>) -> Self {
+    pub(crate) fn linear_from_zero(values: impl IntoIterator<Item = f64>) -> Self {
         Self::linear(values.into_iter().chain([0.0]))
     }
 
     /// A linear axis from 0 to a little beyond the greatest of `values`.
-    pub fn linear_up_to(values: impl IntoIterator<Item = f64>) -> Self {
+    pub(crate) fn linear_up_to(values: impl IntoIterator<Item = f64>) -> Self {
         let high = extent(values).map_or(1.0, |(_, high)| high);
         Scale { layout: Layout::Linear, low: 0.0, high: if high > 0.0 { high * 1.03 } else { 1.0 } }
     }
 
     /// A logarithmic axis that holds all positive `values`, with a little room at both ends.
-    pub fn logarithmic(values: impl IntoIterator<Item = f64>) -> Self {
+    pub(crate) fn logarithmic(values: impl IntoIterator<Item = f64>) -> Self {
         let (low, high) =
             extent(values.into_iter().filter(|value| *value > 0.0)).unwrap_or((0.1, 1.0));
         let (low, high) =
@@ -70,7 +70,7 @@ impl Scale {
     }
 
     /// The share of the axis (0 to 1) that lies below a value.
-    pub fn share(self, value: f64) -> f64 {
+    pub(crate) fn share(self, value: f64) -> f64 {
         match self.layout {
             Layout::Linear => (value - self.low) / (self.high - self.low),
             Layout::Logarithmic => {
@@ -81,7 +81,7 @@ impl Scale {
 
     /// The ticks within the range; some `count` with labels on a linear axis, one per power of ten
     /// on a logarithmic one.
-    pub fn ticks(self, count: usize) -> Vec<Tick> {
+    pub(crate) fn ticks(self, count: usize) -> Vec<Tick> {
         match self.layout {
             Layout::Linear => {
                 let step = step(self.high - self.low, count.max(1) as f64);
@@ -98,7 +98,7 @@ impl Scale {
     }
 
     /// What is written at a value, if there are some `count` labels.
-    pub fn labels(self, count: usize) -> impl Fn(&f64) -> String {
+    pub(crate) fn labels(self, count: usize) -> impl Fn(&f64) -> String {
         let ticks = self.ticks(count);
         move |value| {
             let nearest = ticks.iter().min_by(|one, other| {
@@ -169,7 +169,7 @@ fn step(range: f64, count: f64) -> f64 {
 
 /// A number with so many decimal places and no-break spaces between groups of three digits, if
 /// there are five or more.
-pub fn grouped(value: f64, places: usize) -> String {
+pub(crate) fn grouped(value: f64, places: usize) -> String {
     let text = format!("{:.places$}", value.abs());
     let is_zero = text.chars().all(|c| matches!(c, '0' | '.'));
     let sign = if value < 0.0 && !is_zero { "\u{2212}" } else { "" };
@@ -178,7 +178,7 @@ pub fn grouped(value: f64, places: usize) -> String {
 }
 
 /// A number with as many digits as it needs, and at most three that count.
-pub fn short(value: f64) -> String {
+pub(crate) fn short(value: f64) -> String {
     if value == 0.0 || !value.is_finite() {
         return format!("{value}");
     }

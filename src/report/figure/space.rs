@@ -20,7 +20,7 @@ const UNIT: Scale = Scale { layout: Layout::Linear, low: 0.0, high: 1.0 };
 
 /// A point in the box: each coordinate is in 0 to 1; the third is the height.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SpacePoint {
+pub(crate) struct SpacePoint {
     pub at: [f64; 3],
     pub shape: Shape,
     pub ink: Ink,
@@ -29,7 +29,7 @@ pub struct SpacePoint {
 
 /// Draws the box with the titles of its axes and the points, the far ones first, each on a stem
 /// from the floor.
-pub fn draw(
+pub(crate) fn draw(
     size: (f64, f64),
     titles: [&str; 3],
     mut points: Vec<SpacePoint>,

@@ -15,7 +15,7 @@ const FONTS: &str = "Ubuntu, 'DejaVu Sans', Helvetica, Arial, sans-serif";
 
 /// Whether a drawing brings its own styles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Styles {
+pub(crate) enum Styles {
     /// A file of its own, in the light theme.
     Own,
     /// A part of a page, whose style sheet has [`style_sheet`] with its variables.
@@ -23,7 +23,7 @@ pub enum Styles {
 }
 
 /// The style sheet for inks, with their colours or the page's variables.
-pub fn style_sheet(styles: Styles) -> String {
+pub(crate) fn style_sheet(styles: Styles) -> String {
     Ink::all().fold(String::new(), |mut sheet, ink| {
         let name = ink.name();
         let colour = match styles {
@@ -37,7 +37,7 @@ pub fn style_sheet(styles: Styles) -> String {
 }
 
 /// The drawing as SVG. `title` and `description` are for those who do not see it.
-pub fn write(
+pub(crate) fn write(
     drawing: &Drawing,
     name: &str,
     title: &str,

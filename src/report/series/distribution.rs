@@ -4,7 +4,7 @@
 /// scripts that were solved within a time. `solved` are the times of those that were; the rest
 /// makes the curve end below 1. A step function: (time, the share from there on), with one corner
 /// for each time.
-pub fn cdf(solved: &[f64], count: usize) -> Vec<(f64, f64)> {
+pub(crate) fn cdf(solved: &[f64], count: usize) -> Vec<(f64, f64)> {
     let mut times = solved.to_vec();
     times.sort_by(f64::total_cmp);
     let mut corners: Vec<(f64, f64)> = Vec::new();
@@ -31,7 +31,7 @@ pub(crate) fn cdf_line(corners: &[(f64, f64)], start: f64, end: f64) -> Vec<(f64
 }
 
 /// The cactus plot's points: (n, the time within which n scripts were solved, each for itself).
-pub fn cactus(solved: &[f64]) -> Vec<(f64, f64)> {
+pub(crate) fn cactus(solved: &[f64]) -> Vec<(f64, f64)> {
     let mut times = solved.to_vec();
     times.sort_by(f64::total_cmp);
     times.into_iter().enumerate().map(|(index, time)| ((index + 1) as f64, time)).collect()

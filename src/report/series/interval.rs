@@ -5,7 +5,7 @@ const Z: f64 = 1.959_963_984_540_054;
 
 /// Wilson's score interval (95 %) of a share: `successes` of `trials`. The whole range 0 to 1
 /// without trials.
-pub fn wilson(successes: usize, trials: usize) -> (f64, f64) {
+pub(crate) fn wilson(successes: usize, trials: usize) -> (f64, f64) {
     if trials == 0 {
         return (0.0, 1.0);
     }

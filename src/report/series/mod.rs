@@ -8,9 +8,9 @@ mod steps;
 mod thinning;
 
 pub(crate) use distribution::cdf_line;
-pub use distribution::{cactus, cdf};
-pub use interval::wilson;
-pub use operators::{OperatorYield, operator_yields};
+pub(crate) use distribution::{cactus, cdf};
+pub(crate) use interval::wilson;
+pub(crate) use operators::{OperatorYield, operator_yields};
 pub(super) use steps::band_of_all;
-pub use steps::{Band, Steps, Steps as Trace, band};
-pub use thinning::{Thinned, thin};
+pub(crate) use steps::{Band, Steps, band};
+pub(crate) use thinning::{Thinned, thin};

@@ -6,7 +6,7 @@ use crate::report::study::Run;
 
 /// The offspring of one operator, or of one origin.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct OperatorYield {
+pub(crate) struct OperatorYield {
     /// The origin, and the mutation if there was one.
     pub name: String,
     /// All that were evaluated.
@@ -24,7 +24,7 @@ pub struct OperatorYield {
 }
 
 /// The yields of all operators in these runs, by name; those of fresh scripts first.
-pub fn operator_yields<'a>(runs: impl Iterator<Item = &'a Run>) -> Vec<OperatorYield> {
+pub(crate) fn operator_yields<'a>(runs: impl Iterator<Item = &'a Run>) -> Vec<OperatorYield> {
     let mut yields: BTreeMap<(bool, String), OperatorYield> = BTreeMap::new();
     for run in runs {
         let suspected: std::collections::BTreeSet<u32> =

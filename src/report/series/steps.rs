@@ -5,11 +5,11 @@ use crate::experiments::statistics::quantile;
 
 /// One run's curve: (place, value), places ascending. It has each value from its place on, up to
 /// the last place; before the first and after the last it has none.
-pub type Steps = Vec<(f64, f64)>;
+pub(crate) type Steps = Vec<(f64, f64)>;
 
 /// The middle of several runs at one place.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Band {
+pub(crate) struct Band {
     pub place: f64,
     pub low: f64,
     pub median: f64,
@@ -24,7 +24,7 @@ const QUARTILES_FROM: usize = 4;
 /// The median of the curves at each place of the grid, with a band: minimum to maximum of up to
 /// three curves, the quartiles of four and more. Only where more than half of the curves have a
 /// value.
-pub fn band(curves: &[Steps], grid: &[f64]) -> Vec<Band> {
+pub(crate) fn band(curves: &[Steps], grid: &[f64]) -> Vec<Band> {
     band_of_at_least(curves.len() / 2 + 1, curves, grid)
 }
 

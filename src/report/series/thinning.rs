@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 /// What is left of a scatter.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Thinned {
+pub(crate) struct Thinned {
     /// The points that stay, in their order.
     pub points: Vec<(f64, f64)>,
     /// Points that are in one square of this width are drawn once.
@@ -14,7 +14,7 @@ pub struct Thinned {
 
 /// Keeps the first point in each square of a grid, the finest of squares half a unit wide and its
 /// doubles that leaves at most `most` points.
-pub fn thin(points: &[(f64, f64)], most: usize) -> Thinned {
+pub(crate) fn thin(points: &[(f64, f64)], most: usize) -> Thinned {
     let mut width = 0.5;
     loop {
         let mut taken = BTreeSet::new();

@@ -15,7 +15,7 @@ const LONGEST_LABEL: usize = 40;
 
 /// Runs that are repeats of each other: they differ in their seeds.
 #[derive(Clone, Debug)]
-pub struct Arm {
+pub(crate) struct Arm {
     /// Its name: the variant, or the experiment's name for it.
     pub name: String,
     /// Its runs, in the order of their names.
@@ -24,7 +24,7 @@ pub struct Arm {
 
 /// An experiment with its plan.
 #[derive(Clone, Debug)]
-pub struct Experiment {
+pub(crate) struct Experiment {
     /// The folder.
     pub folder: ExperimentFolder,
     /// The plan's file.
@@ -35,7 +35,7 @@ pub struct Experiment {
 
 /// All that a report is about.
 #[derive(Clone, Debug, Default)]
-pub struct Study {
+pub(crate) struct Study {
     /// The arms, at least one, in the order of the experiment's plan; without a plan, in that of
     /// their names; those of single runs in the order in which they were given.
     pub arms: Vec<Arm>,
@@ -50,7 +50,7 @@ impl Study {
     ///
     /// # Errors
     /// [`ReportError`] if a folder is neither, or a file in it is damaged.
-    pub fn read(folders: &[PathBuf]) -> Result<Self, ReportError> {
+    pub(crate) fn read(folders: &[PathBuf]) -> Result<Self, ReportError> {
         let mut study = Study::default();
         for folder in folders {
             version::check(folder)?;
@@ -138,7 +138,7 @@ impl Study {
     }
 
     /// All runs, arm by arm.
-    pub fn runs(&self) -> impl Iterator<Item = &Run> {
+    pub(crate) fn runs(&self) -> impl Iterator<Item = &Run> {
         self.arms.iter().flat_map(|arm| &arm.runs)
     }
 
@@ -166,12 +166,12 @@ impl Study {
     }
 
     /// Whether arms are compared.
-    pub fn compares(&self) -> bool {
+    pub(crate) fn compares(&self) -> bool {
         self.arms.len() > 1
     }
 
     /// The names of the solvers, the target's and the reference's, if all runs have the same.
-    pub fn solvers(&self) -> (&str, &str) {
+    pub(crate) fn solvers(&self) -> (&str, &str) {
         let one = |of: fn(&Run) -> &str, role: &'static str| {
             let mut names = self.runs().map(of);
             let first = names.next().unwrap_or(role);
@@ -198,7 +198,7 @@ impl Study {
     }
 
     /// All different values that runs have, in ascending order.
-    pub fn distinct<T: Ord>(&self, of: impl Fn(&Run) -> T) -> Vec<T> {
+    pub(crate) fn distinct<T: Ord>(&self, of: impl Fn(&Run) -> T) -> Vec<T> {
         let mut values: Vec<T> = self.runs().map(of).collect();
         values.sort();
         values.dedup();

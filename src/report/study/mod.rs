@@ -7,9 +7,9 @@ mod triaged;
 
 use std::path::Path;
 
-pub use arms::{Arm, Experiment, Study};
-pub use run::{Finding, Member, Run, disagree};
-pub use triaged::{Distinct, Triaged};
+pub(crate) use arms::{Arm, Experiment, Study};
+pub(crate) use run::{Finding, Member, Run, disagree};
+pub(crate) use triaged::Distinct;
 
 /// The script in a folder of a result that is listed; if it cannot be read, that is said, and the
 /// rest is reported on: people clear folders away.

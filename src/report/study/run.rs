@@ -27,7 +27,7 @@ use msf_support::storage::{names, read_json, read_rows, version};
 
 /// A run as it is recorded so far.
 #[derive(Clone, Debug)]
-pub struct Run {
+pub(crate) struct Run {
     /// Its directory, as the user names it.
     pub root: PathBuf,
     /// What it is called in the report: `ARM/NNN`, or its directory's name.
@@ -85,7 +85,7 @@ pub struct Run {
 
 /// A finding of a run's hunt.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Finding {
+pub(crate) struct Finding {
     /// What is said of it.
     pub defect: Defect,
     /// Its smallest script; none if its folder does not have it any more.
@@ -94,7 +94,7 @@ pub struct Finding {
 
 /// A member of a run's result set, with its times at the highest limit at which they were measured.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Member {
+pub(crate) struct Member {
     pub id: u32,
     pub limit_seconds: f64,
     pub target_result: String,
@@ -112,7 +112,7 @@ impl Run {
     ///
     /// # Errors
     /// [`ReportError`] if a file is missing, damaged or unreadable.
-    pub fn read(root: &Path, label: String) -> Result<Self, ReportError> {
+    pub(crate) fn read(root: &Path, label: String) -> Result<Self, ReportError> {
         version::check(root)?;
         let config_path = root.join(names::CONFIG);
         let config = read_config(root)?;
@@ -192,7 +192,7 @@ impl Run {
     }
 
     /// The evaluation of a script.
-    pub fn evaluation(&self, id: u32) -> Option<&EvaluationRow> {
+    pub(crate) fn evaluation(&self, id: u32) -> Option<&EvaluationRow> {
         self.by_id.get(&id).map(|index| &self.evaluations[*index])
     }
 
@@ -202,39 +202,39 @@ impl Run {
     }
 
     /// CPU seconds of a timing run; with screening, of its last step.
-    pub fn limit_seconds(&self) -> f64 {
+    pub(crate) fn limit_seconds(&self) -> f64 {
         self.config.screening_limits().map_or(self.config.limit, |limits| limits.last).as_secs_f64()
     }
 
     /// CPU seconds that the search paid for so far.
-    pub fn charged_seconds(&self) -> f64 {
+    pub(crate) fn charged_seconds(&self) -> f64 {
         self.sums.charged_seconds
     }
 
     /// CPU seconds of all evaluations' solver runs so far.
-    pub fn solver_seconds(&self) -> f64 {
+    pub(crate) fn solver_seconds(&self) -> f64 {
         self.sums.solver_seconds
     }
 
     /// CPU seconds of all solver runs, those that confirmed too; not known while it goes on.
-    pub fn all_solver_seconds(&self) -> f64 {
+    pub(crate) fn all_solver_seconds(&self) -> f64 {
         let all = self.summary.as_ref().map_or(0.0, |summary| summary.solver_core_seconds);
         all.max(self.solver_seconds())
     }
 
     /// Lines that any script covered so far; none without counts.
-    pub fn total_lines(&self) -> Option<u64> {
+    pub(crate) fn total_lines(&self) -> Option<u64> {
         let last = self.generations.last().map(|row| row.total_lines);
         self.summary.as_ref().map_or(last, |summary| summary.total_lines).filter(|lines| *lines > 0)
     }
 
     /// Whether it is over, by itself and not by an interrupt or a failure.
-    pub fn is_finished(&self) -> bool {
+    pub(crate) fn is_finished(&self) -> bool {
         self.summary.as_ref().is_some_and(Summary::is_final)
     }
 
     /// Whether all members of its result set were measured at a higher limit.
-    pub fn is_measured(&self) -> bool {
+    pub(crate) fn is_measured(&self) -> bool {
         let measured: std::collections::BTreeSet<u32> =
             self.result_set.iter().map(|row| row.id).collect();
         !measured.is_empty() && self.members.iter().all(|id| measured.contains(id))
@@ -242,7 +242,7 @@ impl Run {
 
     /// The result set: at the limit of `result_set.csv` if all of it was measured, else at the
     /// search limit.
-    pub fn results(&self) -> Vec<Member> {
+    pub(crate) fn results(&self) -> Vec<Member> {
         if !self.is_measured() {
             let rows = self.members.iter().filter_map(|id| self.evaluation(*id));
             let member = |row: &EvaluationRow| {
@@ -288,17 +288,17 @@ impl Member {
     }
 
     /// Whether the target answered.
-    pub fn target_solved(&self) -> bool {
+    pub(crate) fn target_solved(&self) -> bool {
         is_solved_as_recorded(&self.target_result)
     }
 
     /// Whether the target ran out of time or memory.
-    pub fn target_ran_out(&self) -> bool {
+    pub(crate) fn target_ran_out(&self) -> bool {
         ran_out_as_recorded(&self.target_result, self.target_seconds, self.limit_seconds)
     }
 
     /// Whether the reference answered.
-    pub fn reference_solved(&self) -> bool {
+    pub(crate) fn reference_solved(&self) -> bool {
         is_solved_as_recorded(&self.reference_result)
     }
 }
@@ -329,7 +329,7 @@ fn findings(folder: &Path) -> Result<Option<Vec<Finding>>, ReportError> {
 }
 
 /// Whether two results contradict each other.
-pub fn disagree(one: &str, other: &str) -> bool {
+pub(crate) fn disagree(one: &str, other: &str) -> bool {
     is_solved_as_recorded(one) && is_solved_as_recorded(other) && one != other
 }
 

@@ -13,7 +13,7 @@ use msf_support::storage::{RecordError, read_json};
 /// The triage of a run: its list, `triage/triage.json`.
 #[derive(Clone, PartialEq, Debug, Default, Deserialize)]
 #[serde(default)]
-pub struct Triaged {
+pub(crate) struct Triaged {
     /// The distinct defects, the worst first.
     pub defects: Vec<Distinct>,
     /// The scripts that are in none of them.
@@ -24,7 +24,7 @@ pub struct Triaged {
 
 /// One distinct defect.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
-pub struct Distinct {
+pub(crate) struct Distinct {
     pub number: usize,
     pub severity: Severity,
     /// The reduced script as the target reads it.
@@ -46,7 +46,7 @@ pub struct Distinct {
 
 /// A script that is in no defect.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
-pub struct Dropped {
+pub(crate) struct Dropped {
     /// Its name.
     #[serde(rename = "instance")]
     pub name: String,
@@ -56,7 +56,7 @@ pub struct Dropped {
 
 /// What decides a defect's place.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
-pub struct Severity {
+pub(crate) struct Severity {
     pub class: u8,
     pub ratio: f64,
     pub complexity: u64,
@@ -64,13 +64,13 @@ pub struct Severity {
 
 /// A script that is a defect.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
-pub struct Member {
+pub(crate) struct Member {
     pub name: String,
 }
 
 /// An earlier defect that is probably the same.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
-pub struct Like {
+pub(crate) struct Like {
     pub number: usize,
     pub because: String,
 }
@@ -88,7 +88,7 @@ impl Triaged {
     ///
     /// # Errors
     /// [`ReportError`] if a file is damaged or unreadable.
-    pub fn read(folder: &Path) -> Result<Option<Triaged>, ReportError> {
+    pub(crate) fn read(folder: &Path) -> Result<Option<Triaged>, ReportError> {
         let Some(mut triaged) = Triaged::list(folder)? else { return Ok(None) };
         for defect in &mut triaged.defects {
             let cluster = folder.join(CLUSTERS).join(format!("{:03}", defect.number));
@@ -101,7 +101,7 @@ impl Triaged {
     ///
     /// # Errors
     /// [`RecordError`] if the list is damaged or unreadable.
-    pub fn list(folder: &Path) -> Result<Option<Triaged>, RecordError> {
+    pub(crate) fn list(folder: &Path) -> Result<Option<Triaged>, RecordError> {
         Ok(read_json::<List>(&folder.join(JSON))?.map(|list| match list {
             List::Whole(triaged) => triaged,
             List::Defects(defects) => Triaged { defects, ..Triaged::default() },
@@ -111,7 +111,7 @@ impl Triaged {
 
 impl Distinct {
     /// Whether the triage or the run has confirmed it.
-    pub fn is_confirmed(&self) -> bool {
+    pub(crate) fn is_confirmed(&self) -> bool {
         self.confirmed.is_some() || self.confirmed_by_run
     }
 
@@ -121,7 +121,7 @@ impl Distinct {
     }
 
     /// The word for what is known of it.
-    pub fn label(&self) -> &'static str {
+    pub(crate) fn label(&self) -> &'static str {
         match (&self.confirmed, self.class()) {
             (Some(_), class) => class.unwrap_or(Class::GivesUp).label(),
             (None, _) if self.confirmed_by_run => "by the run",

@@ -130,7 +130,7 @@ pub struct GroundTerms {
 impl GroundTerms {
     /// The generator of a domain's terms. In their arguments are only operators of `inner`: those
     /// that enough solvers read, so that one that few know does not spoil the terms about others.
-    pub(crate) fn new(domain: &Domain, inner: &OperatorSet) -> GroundTerms {
+    pub fn new(domain: &Domain, inner: &OperatorSet) -> GroundTerms {
         let sorts = (domain.sorts)();
         let mut makers: Vec<(Sort, Vec<Choice>)> = Vec::new();
         let languages = domain.theories.contains(&"Strings").then_some(Sort::REGLAN);
@@ -176,19 +176,14 @@ impl GroundTerms {
     }
 
     /// The operators of the domain's theories: each can be the one that a term is about.
-    pub(crate) fn operators(&self) -> &[Op] {
+    pub fn operators(&self) -> &[Op] {
         &self.operators
     }
 
     /// A term about the operator at a position of [`GroundTerms::operators`]: an application of it,
     /// or, where that is a regular language, a term that asks about the language. None if nothing
     /// can be made of the operator here.
-    pub(crate) fn draw(
-        &self,
-        about: usize,
-        terms: &mut Terms,
-        rng: &mut FuzzRng,
-    ) -> Option<TermId> {
+    pub fn draw(&self, about: usize, terms: &mut Terms, rng: &mut FuzzRng) -> Option<TermId> {
         let depth = *pick(rng, &DEPTHS)?;
         let instance = pick(rng, self.applications.get(about)?)?;
         let term = self.apply(instance, depth, None, terms, rng)?;

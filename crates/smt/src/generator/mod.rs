@@ -1,6 +1,7 @@
 //! Fresh scripts, and fresh terms for mutation operators that need new material.
 
 pub mod general;
+#[cfg(feature = "testing")]
 pub mod ground;
 pub mod layered;
 mod literal;
@@ -12,6 +13,7 @@ pub mod strings;
 pub mod swarm;
 mod tables;
 
+#[cfg(feature = "testing")]
 pub use ground::GroundTerms;
 pub use layered::{Layered, PRESETS, Preset};
 pub use literal::character as fuzz_character;

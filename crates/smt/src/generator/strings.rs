@@ -75,11 +75,6 @@ impl StringGenerator {
         StringGenerator { parameters, logic: fragment.logic, tables, declarations, scope }
     }
 
-    /// The parameters that the generator was made with.
-    pub(crate) fn parameters(&self) -> &Parameters {
-        &self.parameters
-    }
-
     /// Drops the declarations of variables that no term uses, for more variables than
     /// [`Draw::used`] tracks.
     fn prune(&self, script: &mut Script) {

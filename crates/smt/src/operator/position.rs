@@ -23,23 +23,6 @@ impl Position {
             || !(self.path.starts_with(&other.path) || other.path.starts_with(&self.path))
     }
 
-    /// The term at this position.
-    pub(crate) fn term(&self, script: &Script) -> Option<TermId> {
-        let mut term = root(script, self.command)?;
-        for &argument in &self.path {
-            term = *script.terms.arguments(term).get(argument as usize)?;
-        }
-        Some(term)
-    }
-
-    /// The term that the term at this position is an argument of, and the index of that argument;
-    /// `None` at the root.
-    pub(crate) fn parent(&self, script: &Script) -> Option<(TermId, usize)> {
-        let (&argument, above) = self.path.split_last()?;
-        let parent = Position { command: self.command, path: above.to_vec() }.term(script)?;
-        Some((parent, argument as usize))
-    }
-
     /// Puts `replacement`, which must have the sort of what it replaces, at this position; other
     /// occurrences of the replaced term stay. Does nothing if the position does not exist.
     pub fn replace(&self, script: &mut Script, replacement: TermId) {
@@ -206,6 +189,12 @@ mod tests {
         (script, leaf)
     }
 
+    fn term_at(position: &Position, script: &Script) -> Option<TermId> {
+        position.path.iter().try_fold(root(script, position.command)?, |term, &argument| {
+            script.terms.arguments(term).get(argument as usize).copied()
+        })
+    }
+
     #[test]
     fn occurrences_are_counted_without_being_listed() {
         let (script, leaf) = tree(40);
@@ -238,12 +227,11 @@ mod tests {
         let (mut script, leaf) = tree(2);
         let other = script.terms.numeral(2);
         let position = Position { command: 0, path: vec![1, 0] };
-        assert_eq!(position.term(&script), Some(leaf));
+        assert_eq!(term_at(&position, &script), Some(leaf));
         position.replace(&mut script, other);
-        assert_eq!(position.term(&script), Some(other));
-        assert_eq!(Position { command: 0, path: vec![1, 1] }.term(&script), Some(leaf));
-        assert_eq!(Position { command: 0, path: vec![0, 0] }.term(&script), Some(leaf));
-        assert_eq!(position.parent(&script).map(|(_, index)| index), Some(0));
+        assert_eq!(term_at(&position, &script), Some(other));
+        assert_eq!(term_at(&Position { command: 0, path: vec![1, 1] }, &script), Some(leaf));
+        assert_eq!(term_at(&Position { command: 0, path: vec![0, 0] }, &script), Some(leaf));
     }
 
     #[test]

@@ -37,9 +37,6 @@ pub(super) fn position(found: Option<usize>) -> BigInt {
 }
 
 /// `str.++`: all parts, one after the other.
-///
-/// # Errors
-/// [`TooLong`].
 pub fn concat<T: Clone>(parts: &[&[T]]) -> Result<Vec<T>, TooLong> {
     check_length(parts.iter().fold(0, |sum, part| part.len().saturating_add(sum)))?;
     Ok(parts.concat())
@@ -109,9 +106,6 @@ pub fn last_index_of<T: PartialEq>(haystack: &[T], needle: &[T]) -> BigInt {
 
 /// `str.replace`: `sequence` with the first occurrence of `pattern` replaced. The empty pattern
 /// occurs first before everything, so that its replacement is prepended.
-///
-/// # Errors
-/// [`TooLong`].
 pub fn replace<T: Clone + PartialEq>(
     sequence: &[T],
     pattern: &[T],
@@ -125,9 +119,6 @@ pub fn replace<T: Clone + PartialEq>(
 
 /// `str.replace_all`: `sequence` with all occurrences of `pattern` replaced, from left to right.
 /// The empty pattern changes nothing.
-///
-/// # Errors
-/// [`TooLong`].
 pub fn replace_all<T: Clone + PartialEq>(
     sequence: &[T],
     pattern: &[T],

@@ -56,9 +56,6 @@ pub fn to_int(string: &[u32]) -> BigInt {
 }
 
 /// `str.from_int`: the number in decimal, without leading zeros; empty for a negative one.
-///
-/// # Errors
-/// [`TooLong`].
 pub fn from_int(number: &BigInt) -> Result<Vec<u32>, TooLong> {
     if number.sign() == Sign::Minus {
         return Ok(Vec::new());

@@ -240,7 +240,7 @@ impl Table {
     }
 
     /// The name of an operator of this table.
-    pub(crate) fn name(&self, op: Op) -> &'static str {
+    pub fn name(&self, op: Op) -> &'static str {
         self.signature(op).name.as_str()
     }
 
@@ -281,22 +281,8 @@ impl Table {
         names
     }
 
-    /// The theories, in the order of their files, without repetition.
-    pub(crate) fn theories(&self) -> Vec<Symbol> {
-        let mut theories: Vec<Symbol> = Vec::new();
-        for signature in &self.signatures {
-            if !theories.contains(&signature.theory) {
-                theories.push(signature.theory);
-            }
-        }
-        theories
-    }
-
     /// The sort with this name, these indices and these arguments, if a theory declares or defines
     /// it.
-    ///
-    /// # Errors
-    /// [`SortError::UnknownSort`] or [`SortError::SortArguments`].
     pub fn sort(
         &self,
         name: Symbol,
@@ -329,9 +315,6 @@ impl Table {
 
     /// The operator that `name` (any spelling) stands for on arguments of these sorts, and the
     /// result's sort. No argument is converted: an `Int` is no `Real` here.
-    ///
-    /// # Errors
-    /// [`SortError::UnknownOperator`] or [`SortError::Arguments`].
     pub fn resolve(
         &self,
         name: &str,

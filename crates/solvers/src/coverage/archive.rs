@@ -23,17 +23,6 @@ pub struct Archive {
 }
 
 impl Archive {
-    /// File, line and maximum of each covered line that `map` has, ascending by file and line.
-    pub(crate) fn rows<'a>(
-        &'a self,
-        map: &'a super::CoverageMap,
-    ) -> impl Iterator<Item = (&'a str, u32, u64)> + 'a {
-        self.iter().filter(|(slot, _)| slot.index() < map.slots()).map(|(slot, maximum)| {
-            let (file, line) = map.location(slot);
-            (file, line, maximum)
-        })
-    }
-
     /// An empty archive. `file_of_slot` gives each slot's file index, as
     /// [`CoverageMap::file_of_slot`](super::CoverageMap::file_of_slot) does.
     pub fn new(file_of_slot: Arc<[u32]>) -> Self {
@@ -77,11 +66,6 @@ impl Archive {
     /// Number of lines that ever ran.
     pub fn covered_lines(&self) -> usize {
         self.covered
-    }
-
-    /// Number of files with a line that ever ran.
-    pub(crate) fn covered_files(&self) -> usize {
-        self.known_files.iter().filter(|known| **known).count()
     }
 
     /// Number of line slots.
@@ -172,7 +156,7 @@ mod tests {
         archive.merge(&counts(&[(0, 5), (2, 1)]));
         archive.merge(&counts(&[(0, 3), (1, 2)]));
         assert_eq!(archive.iter().map(|(_, maximum)| maximum).collect::<Vec<_>>(), [5, 2, 1]);
-        assert_eq!((archive.covered_lines(), archive.covered_files()), (3, 2));
+        assert_eq!(archive.covered_lines(), 3);
     }
 
     #[test]

@@ -79,7 +79,7 @@ impl CounterChannel {
     }
 
     /// The descriptor that the process must inherit.
-    pub(crate) fn fd(&self) -> BorrowedFd<'_> {
+    pub fn fd(&self) -> BorrowedFd<'_> {
         self.object.as_fd()
     }
 
@@ -89,11 +89,6 @@ impl CounterChannel {
     /// [`CoverageError::Channel`] when there are no descriptors left.
     pub fn inheritable(&self) -> Result<OwnedFd, CoverageError> {
         patiently(|| self.object.as_fd().try_clone_to_owned()).map_err(CoverageError::Channel)
-    }
-
-    /// The environment variable for a process in which the descriptor keeps its number.
-    pub(crate) fn environment(&self) -> (&'static str, String) {
-        self.environment_for(std::os::fd::AsRawFd::as_raw_fd(&self.object))
     }
 
     /// The environment variable for a process in which the descriptor has the number `inherited`.
@@ -365,7 +360,8 @@ mod tests {
     #[test]
     fn the_environment_names_the_channels_own_descriptor() {
         let channel = channel(MAGIC, REGISTERED, 0, [0, 0]);
-        let (variable, descriptor) = channel.environment();
+        let (variable, descriptor) =
+            channel.environment_for(std::os::fd::AsRawFd::as_raw_fd(&channel.fd()));
         let shared =
             std::fs::read(format!("/proc/self/fd/{descriptor}")).expect("an open descriptor");
         assert!(variable == COUNTERS_VARIABLE && shared.starts_with(&MAGIC.to_le_bytes()));

@@ -32,26 +32,4 @@ impl Counters {
             (function, values)
         })
     }
-
-    /// Number of functions that ran.
-    pub(crate) fn functions(&self) -> usize {
-        self.functions.len()
-    }
-
-    /// Sum of all counters: a cheap fingerprint of a run in tests and logs.
-    pub(crate) fn total(&self) -> u128 {
-        self.values.iter().map(|&value| u128::from(value)).sum()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn functions_are_counted_and_counters_summed_without_overflow() {
-        let counters =
-            Counters { fingerprint: 0, functions: vec![3, 5], values: vec![u64::MAX, 0, 1] };
-        assert_eq!((counters.functions(), counters.total()), (2, 1 << 64));
-    }
 }

@@ -44,7 +44,7 @@ impl LineCounts {
     }
 
     /// Whether no line ran.
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.slots.is_empty()
     }
 

@@ -84,14 +84,14 @@ impl FlowMap {
     ///
     /// # Panics
     /// If the slot is not of the map.
-    pub(crate) fn branches_of(&self, slot: LineSlot) -> std::ops::Range<usize> {
+    pub fn branches_of(&self, slot: LineSlot) -> std::ops::Range<usize> {
         self.branch_start[slot.index()] as usize..self.branch_start[slot.index() + 1] as usize
     }
 
     /// The number, from 0 to `functions() - 1`, of a function of the map, given by its index there
     /// (as [`CoverageMap::function_counts`] and [`FunctionTable`](super::FunctionTable) have it).
     /// `None` for one that stands in a file that is not of the map, such as a system header.
-    pub(crate) fn number_of(&self, function: u32) -> Option<usize> {
+    pub fn number_of(&self, function: u32) -> Option<usize> {
         let number = *self.number_of_function.get(function as usize)?;
         (number != ELSEWHERE).then_some(number as usize)
     }

@@ -50,13 +50,8 @@ impl FunctionTable {
     }
 
     /// Number of functions.
-    pub(crate) fn len(&self) -> usize {
+    pub fn len(&self) -> usize {
         self.functions.len()
-    }
-
-    /// Whether there are none.
-    pub(crate) fn is_empty(&self) -> bool {
-        self.functions.is_empty()
     }
 }
 
@@ -119,6 +114,5 @@ mod tests {
             table.get(1),
             Some(&SourceFunction { name: "fun".to_owned(), file: "b.c".to_owned(), line: 10 })
         );
-        assert!(!table.is_empty() && FunctionTable::default().is_empty());
     }
 }

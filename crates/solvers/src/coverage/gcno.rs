@@ -107,18 +107,12 @@ pub fn read_identity(bytes: &[u8], path: &Path) -> Result<Identity, CoverageErro
 }
 
 /// Reads a whole notes file; `path` only serves messages. Never panics, whatever the bytes.
-///
-/// # Errors
-/// As for [`read_identity`].
 pub fn read(bytes: &[u8], path: &Path) -> Result<Notes, CoverageError> {
     read_as(bytes, path, true)
 }
 
 /// Reads what a notes file says of its functions, without their flow graphs and lines: far quicker
 /// than [`read`].
-///
-/// # Errors
-/// As for [`read_identity`].
 pub fn read_functions(bytes: &[u8], path: &Path) -> Result<Notes, CoverageError> {
     read_as(bytes, path, false)
 }

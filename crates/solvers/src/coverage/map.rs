@@ -78,9 +78,6 @@ impl CoverageMap {
     }
 
     /// As [`CoverageMap::load_or_build`], for the sources that `filter` admits.
-    ///
-    /// # Errors
-    /// As for [`CoverageMap::load_or_build`].
     pub fn load_or_build_with(
         gcno_folder: &Path,
         cache_folder: &Path,
@@ -146,6 +143,7 @@ impl CoverageMap {
     }
 
     /// The slot of a line, by the file's name as [`CoverageMap::location`] gives it.
+    #[cfg(test)]
     pub(crate) fn slot(&self, file: &str, line: u32) -> Option<LineSlot> {
         self.slot_in(self.files.iter().position(|name| name == file)? as u32, line)
     }

@@ -87,14 +87,11 @@ impl<'a> CumulativeCoverage<'a> {
     ///
     /// # Panics
     /// If `other` is of another map.
-    pub(crate) fn merge(&mut self, other: &CumulativeCoverage<'_>) {
+    pub fn merge(&mut self, other: &CumulativeCoverage<'_>) {
         assert!(self.add_covered(&other.covered).is_ok(), "coverage of another map");
     }
 
     /// Adds what earlier runs covered.
-    ///
-    /// # Errors
-    /// [`CoverageError::OtherBuild`].
     pub fn add_covered(&mut self, earlier: &Covered) -> Result<(), CoverageError> {
         self.covered.merge(earlier)
     }
@@ -110,12 +107,12 @@ impl<'a> CumulativeCoverage<'a> {
     }
 
     /// Whether the function with this number (see [`FlowMap::number_of`]) was entered.
-    pub(crate) fn entered(&self, function: usize) -> bool {
+    pub fn entered(&self, function: usize) -> bool {
         self.covered.functions.get(function).copied().unwrap_or(false)
     }
 
     /// Whether the branch with this index (see [`FlowMap::branches_of`]) was taken.
-    pub(crate) fn taken(&self, branch: usize) -> bool {
+    pub fn taken(&self, branch: usize) -> bool {
         self.covered.branches.get(branch).copied().unwrap_or(false)
     }
 }

@@ -133,9 +133,6 @@ pub trait Evaluate: Sync {
     /// As [`Evaluate::observe`], of one that resembles what is known to be slow: a target that uses
     /// up a quarter of the limit is given up, and nothing else of it is observed. Its score is then
     /// that of a quarter.
-    ///
-    /// # Errors
-    /// As [`Evaluate::observe`].
     fn glance(
         &self,
         bred: &BredScript,
@@ -146,9 +143,6 @@ pub trait Evaluate: Sync {
 
     /// What a run asks for: [`Evaluate::glance`] if a known defect occurs in the script, else
     /// [`Evaluate::observe`].
-    ///
-    /// # Errors
-    /// As [`Evaluate::observe`].
     fn screen(
         &self,
         bred: &BredScript,
@@ -163,9 +157,6 @@ pub trait Evaluate: Sync {
     fn limit(&self) -> Duration;
 
     /// Lets the solvers show that they still work.
-    ///
-    /// # Errors
-    /// [`EvaluateError::Unusable`], [`EvaluateError::Interrupted`].
     fn check_solvers(&self, _interrupt: &Interrupt) -> Result<(), EvaluateError> {
         Ok(())
     }
@@ -196,9 +187,6 @@ pub struct Evaluator {
 impl Evaluator {
     /// Runs `script` on the reference, on the target, and, unless the target refuses it, under
     /// observation.
-    ///
-    /// # Errors
-    /// As [`Evaluate::observe`].
     pub fn observe_script(
         &self,
         script: &Script,
@@ -284,9 +272,6 @@ impl Evaluate for Evaluator {
 
 /// One timed run of `solver` on `script`, of `limit` CPU time. A script that its dialect cannot
 /// spell is not run.
-///
-/// # Errors
-/// [`EvaluateError::Interrupted`], [`EvaluateError::Process`].
 pub fn time(
     script: &Script,
     solver: &Solver,

@@ -159,9 +159,6 @@ impl Observe {
     /// The trace of one run of `plain` on `script`, whatever [`Observe::fusion`] says, and what its
     /// lines say, which is added to `texts` if that is given; `None` if there is to be no trace, or
     /// if the dialect of `plain` cannot spell the script.
-    ///
-    /// # Errors
-    /// As [`Observe::run`].
     pub fn trace_and_texts(
         &self,
         script: &Script,
@@ -198,9 +195,6 @@ impl Observe {
     /// The counters of one run of the instrumented target on `script`, without a trace; `None` if
     /// there is no such target, if its dialect cannot spell the script, or if it wrote no data
     /// files.
-    ///
-    /// # Errors
-    /// As [`Observe::run`].
     pub fn counters(
         &self,
         script: &Script,
@@ -210,9 +204,6 @@ impl Observe {
     }
 
     /// As [`Observe::counters`], with what the run took.
-    ///
-    /// # Errors
-    /// As [`Observe::run`].
     pub fn count(
         &self,
         script: &Script,
@@ -224,9 +215,6 @@ impl Observe {
 
     /// One run of the instrumented target on `script`, without a trace, with its answer; `None` if
     /// there is no such target.
-    ///
-    /// # Errors
-    /// As [`Observe::run`].
     pub fn answered(
         &self,
         script: &Script,

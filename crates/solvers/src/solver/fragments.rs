@@ -45,9 +45,6 @@ pub fn shared_fragment(
 
 /// What all these solvers read, in any logic; on some of it they may give up or be wrong, which is
 /// what hunts are for.
-///
-/// # Errors
-/// As [`shared_fragment`].
 pub fn readable_fragment(solvers: &[&Profile]) -> Result<Fragment, UnknownName> {
     let unread = in_the_table(solvers.iter().flat_map(|profile| profile.unread()));
     let dialects: Vec<Dialect> = solvers.iter().map(|profile| profile.dialect).collect();

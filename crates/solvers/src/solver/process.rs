@@ -201,9 +201,6 @@ pub enum ProcessError {
 }
 
 /// The path of the executable `name` on the `PATH`.
-///
-/// # Errors
-/// [`ProcessError::NotFound`].
 pub fn find_program(name: &str) -> Result<PathBuf, ProcessError> {
     use std::os::unix::fs::PermissionsExt;
     let path = std::env::var_os("PATH").unwrap_or_default();

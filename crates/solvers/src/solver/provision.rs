@@ -220,9 +220,6 @@ pub fn find(
 }
 
 /// Finds `spec`, and lets it show that it works, with the options that it is named with.
-///
-/// # Errors
-/// As [`find`] and [`self_test`].
 pub fn find_working(
     spec: &SolverSpec,
     profiles: &Profiles,

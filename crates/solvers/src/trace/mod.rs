@@ -42,7 +42,7 @@ impl Trace {
     }
 
     /// Number of distinct lines.
-    pub(crate) fn distinct_lines(&self) -> usize {
+    pub fn distinct_lines(&self) -> usize {
         self.dictionary.len()
     }
 
@@ -50,11 +50,6 @@ impl Trace {
     /// and on every machine.
     pub fn line_hashes(&self) -> impl ExactSizeIterator<Item = u64> + '_ {
         self.tokens.iter().map(|&token| self.dictionary[token as usize])
-    }
-
-    /// Memory that the trace takes, in bytes.
-    pub(crate) fn bytes(&self) -> usize {
-        size_of_val(&self.tokens[..]) + size_of_val(&self.dictionary[..])
     }
 
     /// From tokens in any numbering; sorts the dictionary, so that two traces' can be merged, and

@@ -54,9 +54,6 @@ pub fn read_trace(
 }
 
 /// The same, and adds the texts of the distinct lines to `texts`, if there are any to add to.
-///
-/// # Errors
-/// As [`read_trace`].
 pub fn read_trace_and_texts(
     mut source: impl Read,
     lines: TraceLines,

@@ -41,7 +41,7 @@ impl Trace {
     ///
     /// # Errors
     /// [`TraceDamaged`] when the bytes are anything else.
-    pub(crate) fn decode(bytes: &[u8]) -> Result<Self, TraceDamaged> {
+    pub fn decode(bytes: &[u8]) -> Result<Self, TraceDamaged> {
         Self::decode_at_most(bytes, u64::MAX)
     }
 

@@ -160,9 +160,6 @@ impl RunDirectory {
     }
 
     /// Opens the directory of an earlier run, to go on in it.
-    ///
-    /// # Errors
-    /// [`RecordError::NotARun`], [`RecordError::Locked`], [`RecordError::Write`].
     pub fn open(root: &Path) -> Result<Self, RecordError> {
         version::check(root)?;
         if !root.join(names::CONFIG).is_file() {
@@ -173,9 +170,6 @@ impl RunDirectory {
 
     /// Makes a folder that is laid out in another way, such as a hunt's, or opens it, to work in it
     /// alone.
-    ///
-    /// # Errors
-    /// [`RecordError::Locked`], [`RecordError::Write`].
     pub fn claim(root: &Path) -> Result<Self, RecordError> {
         version::check(root)?;
         std::fs::create_dir_all(root).map_err(RecordError::write(root))?;
@@ -237,9 +231,6 @@ impl RunDirectory {
     }
 
     /// Writes a file of the directory as a whole, atomically.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
     pub fn write(&self, name: &str, content: &[u8]) -> Result<(), RecordError> {
         write_atomically(&self.path(name), content)
     }

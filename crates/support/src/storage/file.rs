@@ -30,9 +30,6 @@ pub fn replace(path: &Path, content: &[u8]) -> std::io::Result<()> {
 
 /// Whether [`write_atomically`] can replace this file: for a verb that writes it only after a long
 /// time.
-///
-/// # Errors
-/// [`RecordError::Write`]
 pub fn can_write(path: &Path) -> Result<(), RecordError> {
     begin_replacement(path).and_then(AtomicWriteFile::discard).map_err(RecordError::write(path))
 }

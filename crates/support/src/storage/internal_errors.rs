@@ -8,9 +8,6 @@ use super::error::RecordError;
 use super::file::write_atomically;
 
 /// Keeps a script as `NAME.smt2` in `folder`, below a remark that says what failed.
-///
-/// # Errors
-/// [`RecordError::Write`].
 pub fn keep(folder: &Path, name: &str, message: &str, script: &str) -> Result<(), RecordError> {
     fs::create_dir_all(folder).map_err(RecordError::write(folder))?;
     let remark: String = message.lines().flat_map(|line| ["; ", line, "\n"]).collect();

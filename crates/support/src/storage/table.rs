@@ -51,9 +51,6 @@ impl<R: Row> Table<R> {
     }
 
     /// Appends one row: one write, no buffer.
-    ///
-    /// # Errors
-    /// [`RecordError`] if it cannot be written.
     pub fn append(&mut self, row: &R) -> Result<(), RecordError> {
         let line = lines(std::slice::from_ref(row), self.file.path())?;
         self.file.append(&line)

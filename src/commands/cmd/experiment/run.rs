@@ -25,7 +25,7 @@ enum Engine {
 
 /// Run an experiment, or resume an interrupted one.
 #[derive(Clone, Debug, clap::Args)]
-pub struct RunArgs {
+pub(crate) struct RunArgs {
     #[command(flatten)]
     which: Which,
     /// Where to run

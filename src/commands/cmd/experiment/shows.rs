@@ -8,7 +8,7 @@ use msf_solvers::solver::process::Interrupt;
 
 /// Whether a script still shows a defect.
 #[derive(Clone, Debug, clap::Args)]
-pub struct ShowsArgs {
+pub(crate) struct ShowsArgs {
     /// The script
     #[arg(value_name = "FILE")]
     script: PathBuf,

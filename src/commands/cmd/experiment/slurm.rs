@@ -54,7 +54,7 @@ impl SlurmArgs {
 
 /// Cancel an experiment's cluster jobs.
 #[derive(Clone, Debug, clap::Args)]
-pub struct CancelArgs {
+pub(crate) struct CancelArgs {
     #[command(flatten)]
     which: Which,
     /// Print the jobs' numbers as JSON

@@ -9,7 +9,7 @@ use crate::commands::job::experiment::status::status;
 
 /// Show the progress of an experiment.
 #[derive(Clone, Debug, clap::Args)]
-pub struct StatusArgs {
+pub(crate) struct StatusArgs {
     #[command(flatten)]
     which: Which,
     /// Print the experiment and every run as JSON

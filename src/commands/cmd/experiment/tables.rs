@@ -12,7 +12,7 @@ use crate::experiments::{ExperimentError, names};
 
 /// Print the tables for the finished runs.
 #[derive(Clone, Debug, clap::Args)]
-pub struct TablesArgs {
+pub(crate) struct TablesArgs {
     #[command(flatten)]
     which: Which,
     /// The output format; tables/ in the experiment's folder has all formats

@@ -12,7 +12,7 @@ use msf_support::number::positive;
 
 /// Run one task of an experiment.
 #[derive(Clone, Debug, clap::Args)]
-pub struct TaskArgs {
+pub(crate) struct TaskArgs {
     /// The experiment's folder
     #[arg(value_name = "DIR")]
     folder: PathBuf,

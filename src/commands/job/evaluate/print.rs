@@ -7,10 +7,7 @@ use msf_solvers::coverage::CoverageTotals;
 
 impl EvaluatedFiles {
     /// Prints what became of each file.
-    ///
-    /// # Errors
-    /// When `output` cannot be written.
-    pub fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
+    pub(crate) fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
         let entries: Vec<&Entry> = self.entries.iter().flatten().collect();
         if json {
             return crate::commands::job::write_json(output, &entries);

@@ -19,7 +19,7 @@ use msf_support::failure::ChildFailed;
 
 /// Where runs are made.
 #[derive(Clone, Debug)]
-pub enum Engine {
+pub(crate) enum Engine {
     /// On this machine.
     Local {
         /// Runs at once, one core each; as many as there are cores without.
@@ -36,7 +36,7 @@ pub enum Engine {
 
 /// How what is not finished is run.
 #[derive(Clone, Debug)]
-pub struct RunRequest {
+pub(crate) struct RunRequest {
     /// Where.
     pub engine: Engine,
     /// A file with more solver profiles.
@@ -49,7 +49,7 @@ pub struct RunRequest {
 ///
 /// # Errors
 /// A run that failed, a cluster that does not take jobs, or a result that cannot be written.
-pub fn run(
+pub(crate) fn run(
     request: &RunRequest,
     folder: &ExperimentFolder,
     interrupt: &Interrupt,

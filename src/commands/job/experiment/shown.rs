@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::subcommands::Subcommands;
-pub use crate::experiments::hunts::shown::Shown;
+pub(crate) use crate::experiments::hunts::shown::Shown;
 use msf_solvers::solver::process::Interrupt;
 
 impl Shown {
@@ -11,7 +11,7 @@ impl Shown {
     ///
     /// # Errors
     /// Why it does not; also a file that cannot be read, and a solver that cannot be run.
-    pub fn check(&self, file: &Path, interrupt: &Interrupt) -> anyhow::Result<()> {
+    pub(crate) fn check(&self, file: &Path, interrupt: &Interrupt) -> anyhow::Result<()> {
         self.check_with(
             file,
             &Subcommands { profiles: self.profiles.as_deref(), interrupt },

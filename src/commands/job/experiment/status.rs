@@ -8,7 +8,7 @@ use msf_support::stderr::say;
 ///
 /// # Errors
 /// A run directory that cannot be read.
-pub fn status(folder: &ExperimentFolder, json: bool) -> anyhow::Result<String> {
+pub(crate) fn status(folder: &ExperimentFolder, json: bool) -> anyhow::Result<String> {
     experiments::status::status(folder, queue(folder).as_ref(), json)
 }
 

@@ -14,7 +14,7 @@ use msf_support::stderr::progress;
 
 /// A task to be run.
 #[derive(Clone, Debug)]
-pub struct TaskRequest {
+pub(crate) struct TaskRequest {
     /// The experiment's folder.
     pub folder: PathBuf,
     /// The task, counted from 0, where `run` does not name it.

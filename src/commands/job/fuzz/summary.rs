@@ -63,9 +63,6 @@ impl Others {
 
 impl Fuzzed {
     /// Prints the summary, as JSON or for people.
-    ///
-    /// # Errors
-    /// When `output` cannot be written.
     pub(crate) fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
         if json {
             crate::commands::job::write_json(output, &self.summary)?;

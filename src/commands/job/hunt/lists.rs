@@ -49,7 +49,10 @@ pub(super) fn applied(lists: &Lists, provers: Vec<InstalledProver>) -> Vec<Insta
 ///
 /// # Errors
 /// A file that cannot be read, or is wrong.
-pub fn lists_in_force(file: Option<&Path>, profiles: Option<&Path>) -> anyhow::Result<String> {
+pub(crate) fn lists_in_force(
+    file: Option<&Path>,
+    profiles: Option<&Path>,
+) -> anyhow::Result<String> {
     let mut lists = read(file)?;
     lists.all.crash.splice(0..0, Answer::crash_messages().iter().map(|&text| text.to_owned()));
     let profiles = known_profiles(profiles, &Cache::locate()?)?;

@@ -16,7 +16,7 @@ use msf_support::duration;
 /// What a hunt is asked for.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub struct HuntRequest {
+pub(crate) struct HuntRequest {
     /// Scripts and folders of scripts, searched through; each is read when its turn comes.
     pub seeds: Vec<PathBuf>,
     /// What is made of them.

@@ -18,7 +18,7 @@ use msf_support::stderr::say;
 
 /// How type-aware mutants are made.
 #[derive(Clone, Debug)]
-pub struct TypeAware {
+pub(crate) struct TypeAware {
     /// By which of the papers.
     pub way: Way,
     /// How.
@@ -50,7 +50,7 @@ impl TypeAware {
     /// # Errors
     /// A file that cannot be read or parsed, that nothing applies to, or mutants that cannot be
     /// written.
-    pub fn write(&self, request: &MutateRequest) -> anyhow::Result<()> {
+    pub(crate) fn write(&self, request: &MutateRequest) -> anyhow::Result<()> {
         let (name, dialect, script) = request.script()?;
         let fragment =
             self.fragment()?.unwrap_or_else(|| fragment_of(&script, dialect).in_logic("ALL"));

@@ -33,7 +33,7 @@ pub(super) fn check_place(args: &Request) -> anyhow::Result<()> {
 
 /// What a reduction came to.
 #[derive(Debug)]
-pub struct Reduced {
+pub(crate) struct Reduced {
     /// The scripts that are in no file.
     pub text: String,
     summary: Summary,
@@ -59,17 +59,17 @@ impl Reduced {
     ///
     /// # Errors
     /// None but by a fault of ours.
-    pub fn json(&self) -> serde_json::Result<String> {
+    pub(crate) fn json(&self) -> serde_json::Result<String> {
         serde_json::to_string_pretty(&self.summary)
     }
 
     /// The same in words.
-    pub fn words(&self) -> String {
+    pub(crate) fn words(&self) -> String {
         described(&self.summary)
     }
 
     /// Whether the user interrupted it.
-    pub fn is_interrupted(&self) -> bool {
+    pub(crate) fn is_interrupted(&self) -> bool {
         self.summary.ended == Ended::Interrupted
     }
 

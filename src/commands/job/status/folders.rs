@@ -19,7 +19,7 @@ pub(super) fn is_hunt(folder: &Path) -> bool {
 ///
 /// # Errors
 /// [`RecordError::Read`] if `folder` cannot be read.
-pub fn find(folder: &Path) -> Result<Vec<PathBuf>, RecordError> {
+pub(crate) fn find(folder: &Path) -> Result<Vec<PathBuf>, RecordError> {
     let mut found = Vec::new();
     search(folder, DEPTH, &mut found)?;
     Ok(found)

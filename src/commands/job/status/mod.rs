@@ -15,13 +15,13 @@ use serde::Serialize;
 use msf_smt::smtlib::printer::assertions_in_brief;
 use msf_support::storage::{RecordError, RunDirectory, version};
 
-pub use folders::find;
-pub use page::page_of;
+pub(crate) use folders::find;
+pub(crate) use page::page_of;
 
 /// Whether somebody works.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Phase {
+pub(crate) enum Phase {
     /// A process works in the folder now.
     Running,
     /// It ended as it was asked to.
@@ -32,7 +32,7 @@ pub enum Phase {
 
 impl Phase {
     /// The word for it.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Phase::Running => "running",
             Phase::Finished => "finished",
@@ -51,7 +51,7 @@ impl Phase {
 
 /// What was found last.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Newest {
+pub(crate) struct Newest {
     /// The first assertion of its smallest script, on one line.
     pub assertion: String,
     /// That script.
@@ -62,7 +62,7 @@ pub struct Newest {
 
 /// Where one run or hunt stands.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Standing {
+pub(crate) struct Standing {
     /// Its folder.
     pub folder: PathBuf,
     /// Whether somebody works in it.
@@ -81,7 +81,7 @@ pub struct Standing {
 /// A run of `fuzz`, or a hunt.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-pub enum Activity {
+pub(crate) enum Activity {
     /// A search for performance defects.
     Fuzz(Fuzzing),
     /// A hunt for wrong answers, wrong models and crashes.
@@ -90,7 +90,7 @@ pub enum Activity {
 
 /// What a run of `fuzz` has done, as its last generation, and its defects, say.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct Fuzzing {
+pub(crate) struct Fuzzing {
     /// The solver under test.
     pub target: String,
     /// The solver that is quick.
@@ -128,7 +128,7 @@ pub struct Fuzzing {
 
 /// What a hunt has done.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct Hunting {
+pub(crate) struct Hunting {
     /// The solvers that were asked.
     pub solvers: Vec<String>,
     /// Scripts that were made.
@@ -147,7 +147,7 @@ impl Standing {
     ///
     /// # Errors
     /// [`RecordError`] if a file is damaged or cannot be read.
-    pub fn read(folder: &Path) -> Result<Option<Self>, RecordError> {
+    pub(crate) fn read(folder: &Path) -> Result<Option<Self>, RecordError> {
         version::check(folder)?;
         if RunDirectory::is_begun(folder) {
             return fuzzing::read(folder).map(Some);

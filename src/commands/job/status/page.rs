@@ -33,7 +33,7 @@ struct Report<'a> {
 ///
 /// # Errors
 /// When a folder holds no run and no hunt, or what it holds is damaged.
-pub fn page_of(folders: &[PathBuf], json: bool) -> anyhow::Result<String> {
+pub(crate) fn page_of(folders: &[PathBuf], json: bool) -> anyhow::Result<String> {
     let mut standings = Vec::new();
     for folder in folders {
         let found = find(folder)?;

@@ -18,7 +18,7 @@ use crate::defects::results::{ScriptFile, holds_defects, script_files_with_candi
 use crate::defects::store::import::Scope;
 use crate::defects::store::reuse::{Begun, Inputs, ProbableMembers};
 use crate::defects::store::views::{CLUSTERS, JSON, LIST, OF_ALL_DEFECTS};
-use crate::defects::store::{Examine, Found, Session, Store, Stored, import};
+use crate::defects::store::{Examine, Found, Session, Store, Stored};
 use crate::fuzzing::config::RunConfig;
 use crate::migrations;
 use msf_solvers::solver::process::Interrupt;

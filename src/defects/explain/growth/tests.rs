@@ -7,6 +7,7 @@ use crate::defects::oracle::prover::Question;
 use crate::defects::oracle::scripted::Simulated;
 use msf_smt::smtlib::term::TermId;
 use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::process::Interrupt;
 
 const LIMIT: Duration = Duration::from_secs(5);
 /// What every run costs beyond its work.
@@ -39,7 +40,7 @@ fn growth(target: &Simulated, reference: &Simulated, budget: u64) -> Growth {
         budget: Duration::from_secs(budget),
         pool: &pool,
     };
-    scaling.measure(&script, &Interrupt::new()).expect("no interrupt")
+    scaling.measure(&script, Judge::new(&Interrupt::new())).expect("no interrupt")
 }
 
 fn along(growth: &Growth, dimension: Dimension) -> &Along {

@@ -13,7 +13,7 @@ use msf_support::number::positive;
 #[derive(Clone, Debug, Serialize, Deserialize, clap::Args)]
 #[serde(default, rename_all = "kebab-case")]
 #[command(next_help_heading = "Fresh formulas (FuzzSMT)")]
-pub struct FormulaParameters {
+pub(crate) struct FormulaParameters {
     /// The logic of the formulas
     #[arg(
         long,
@@ -54,7 +54,7 @@ impl Default for FormulaParameters {
 
 impl FormulaParameters {
     /// The logic.
-    pub fn preset(&self) -> &'static Preset {
+    pub(crate) fn preset(&self) -> &'static Preset {
         Preset::named(&self.generator).unwrap_or(&PRESETS[0])
     }
 }

@@ -16,7 +16,7 @@ use msf_smt::text::{self, Syntax};
 #[derive(Clone, Debug, Serialize, Deserialize, clap::Args)]
 #[serde(rename_all = "kebab-case")]
 #[command(next_help_heading = "Type-aware mutation (TypeFuzz, OpFuzz, FuzzChick)")]
-pub struct MutantParameters {
+pub(crate) struct MutantParameters {
     /// Number of successive mutations before the next seed is used
     #[arg(
         long,
@@ -66,7 +66,7 @@ impl MutantParameters {
     ///
     /// # Errors
     /// A file of rules that cannot be read, or is wrong.
-    pub fn settings(&self, way: Way, seed: u64) -> anyhow::Result<ChainSettings> {
+    pub(crate) fn settings(&self, way: Way, seed: u64) -> anyhow::Result<ChainSettings> {
         let classes = match &self.exchange {
             Some(file) => {
                 let name = file.display().to_string();

@@ -8,7 +8,7 @@ use msf_smt::operator::storm::Bounds;
 /// STORM's parameters.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, clap::Args)]
 #[command(next_help_heading = "STORM")]
-pub struct StormParameters {
+pub(crate) struct StormParameters {
     /// Maximum nesting depth of connectives in an assertion
     #[arg(long, value_name = "N", default_value_t = Bounds::default().depth)]
     pub depth: u32,
@@ -32,7 +32,7 @@ pub struct StormParameters {
 
 impl StormParameters {
     /// The bounds.
-    pub fn bounds(&self) -> Bounds {
+    pub(crate) fn bounds(&self) -> Bounds {
         Bounds { depth: self.depth, assertions: self.assertions }
     }
 }

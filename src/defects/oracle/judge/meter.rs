@@ -14,7 +14,7 @@ use msf_solvers::solver::process::Interrupt;
 
 /// Counts runs, from several threads.
 #[derive(Debug, Default)]
-pub struct Meter {
+pub(crate) struct Meter {
     calls: AtomicU64,
     slow: AtomicU64,
     microseconds: AtomicU64,
@@ -22,7 +22,7 @@ pub struct Meter {
 
 /// What was spent.
 #[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Spent {
+pub(crate) struct Spent {
     /// Runs of solvers.
     pub solver_calls: u64,
     /// Runs of the target that used up their limit: nearly all of the time goes there.
@@ -33,14 +33,14 @@ pub struct Spent {
 
 impl Meter {
     /// Counts a run.
-    pub fn add(&self, timed: &Timed, slow: bool) {
+    pub(crate) fn add(&self, timed: &Timed, slow: bool) {
         self.calls.fetch_add(1, Ordering::Relaxed);
         self.slow.fetch_add(u64::from(slow), Ordering::Relaxed);
         self.microseconds.fetch_add((timed.cpu_seconds * 1e6) as u64, Ordering::Relaxed);
     }
 
     /// Counts a run of which only the CPU seconds are known.
-    pub fn charge(&self, seconds: f64) {
+    pub(crate) fn charge(&self, seconds: f64) {
         self.calls.fetch_add(1, Ordering::Relaxed);
         self.microseconds.fetch_add((seconds.max(0.0) * 1e6) as u64, Ordering::Relaxed);
     }
@@ -63,7 +63,7 @@ impl Meter {
     }
 
     /// What was spent so far.
-    pub fn spent(&self) -> Spent {
+    pub(crate) fn spent(&self) -> Spent {
         Spent {
             solver_calls: self.calls.load(Ordering::Relaxed),
             slow_runs: self.slow.load(Ordering::Relaxed),

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 /// The reference must answer within this part of the limit: a tenth.
-pub const REFERENCE_SHARE: u32 = 10;
+pub(crate) const REFERENCE_SHARE: u32 = 10;
 /// A target that takes so many bytes, and ten times the reference's, has a defect even if it
 /// answers.
 pub(crate) const MUCH_MEMORY: u64 = 1_000_000_000;

@@ -16,7 +16,7 @@ use msf_solvers::evaluate::evaluation::Timed;
 /// What a run of a confirmation is for, in the order of the report.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Step {
+pub(crate) enum Step {
     /// A run of the reference, numbered from 0.
     Reference(u32),
     /// The reference is asked for the values of its model.
@@ -46,7 +46,7 @@ impl fmt::Display for Step {
 
 /// One run of a confirmation.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct RunRow {
+pub(crate) struct RunRow {
     /// What it is for.
     pub step: Step,
     /// The solver, as the user names it.
@@ -65,7 +65,7 @@ pub struct RunRow {
 
 impl RunRow {
     /// The columns of `runs.csv`.
-    pub const COLUMNS: [&'static str; 10] = [
+    pub(crate) const COLUMNS: [&'static str; 10] = [
         "purpose",
         "solver",
         "version",
@@ -91,7 +91,7 @@ impl RunRow {
     }
 
     /// The row of `runs.csv`, in the order of [`RunRow::COLUMNS`].
-    pub fn record(&self) -> [String; 10] {
+    pub(crate) fn record(&self) -> [String; 10] {
         [
             self.step.to_string(),
             self.solver.clone(),

@@ -8,6 +8,7 @@ use crate::defects::oracle::prover::Reply;
 use crate::defects::reports::evidence::markdown;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_solvers::evaluate::evaluation::Timed;
+use msf_solvers::solver::process::Interrupt;
 
 const SCRIPT: &str =
     "(set-logic QF_S)\n(declare-fun x () String)\n(assert (= (str.len x) 2))\n(check-sat)\n";

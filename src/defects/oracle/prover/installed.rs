@@ -19,7 +19,7 @@ use msf_support::shell::quote;
 
 /// A solver on this machine, under the name that reports use.
 #[derive(Clone, Debug)]
-pub struct InstalledProver {
+pub(crate) struct InstalledProver {
     name: String,
     solver: Solver,
     /// The same with a fork server, once somebody has asked for it; `None` inside if it can have
@@ -29,14 +29,14 @@ pub struct InstalledProver {
 
 impl InstalledProver {
     /// Asks `solver`.
-    pub fn new(solver: Solver) -> Self {
+    pub(crate) fn new(solver: Solver) -> Self {
         InstalledProver { name: solver.label(), solver, served: OnceLock::new() }
     }
 
     /// The same, where these are messages of its crashes too, and outputs with those texts say
     /// nothing.
     #[must_use]
-    pub fn with_texts(mut self, crashes: &[String], ignores: &[String]) -> Self {
+    pub(crate) fn with_texts(mut self, crashes: &[String], ignores: &[String]) -> Self {
         self.solver.profile.crashes.extend_from_slice(crashes);
         self.solver.profile.ignores.extend_from_slice(ignores);
         InstalledProver::new(self.solver)
@@ -54,7 +54,7 @@ impl InstalledProver {
     }
 
     /// The solver.
-    pub fn solver(&self) -> &Solver {
+    pub(crate) fn solver(&self) -> &Solver {
         &self.solver
     }
 

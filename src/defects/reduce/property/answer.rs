@@ -17,7 +17,7 @@ use msf_solvers::solver::process::Interrupt;
 
 /// Which answer stays.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Keeps {
+pub(crate) enum Keeps {
     /// `sat`, `unsat`, `unknown`, whatever it is; and that of the reference, if it solved the
     /// input.
     Result,
@@ -29,7 +29,7 @@ pub enum Keeps {
 
 /// CPU time of each run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RunLimit {
+pub(crate) enum RunLimit {
     /// So much.
     Of(Duration),
     /// As much as the input's crash takes, and [`CRASH_MARGIN`] more (`DeltaSMT`'s paper, section
@@ -38,9 +38,9 @@ pub enum RunLimit {
 }
 
 /// What candidates may take beyond the crash of the input: the paper's "few seconds".
-pub const CRASH_MARGIN: Duration = Duration::from_secs(3);
+pub(crate) const CRASH_MARGIN: Duration = Duration::from_secs(3);
 /// CPU time within which the input must crash for its time to be taken.
-pub const CRASH_PATIENCE: Duration = Duration::from_mins(5);
+pub(crate) const CRASH_PATIENCE: Duration = Duration::from_mins(5);
 
 impl RunLimit {
     /// The limit of the run of the input.
@@ -67,7 +67,7 @@ const QUICK_MARGIN: Duration = Duration::from_millis(30);
 
 /// The property that the target answers as it does, and the reference too.
 #[derive(Debug)]
-pub struct KeptAnswer<'a> {
+pub(crate) struct KeptAnswer<'a> {
     target: &'a dyn Prover,
     reference: Option<(&'a dyn Prover, Answer)>,
     /// What a reference says that is ignored, because it decides nothing.
@@ -90,10 +90,7 @@ pub struct KeptAnswer<'a> {
 impl<'a> KeptAnswer<'a> {
     /// Asks the solvers about the input, and keeps what they say; `limit` is each run's CPU time.
     /// `Err` inside says what the target answers instead of what is to be kept.
-    ///
-    /// # Errors
-    /// [`OracleError`] if a solver could not be run, or the user interrupted.
-    pub fn of(
+    pub(crate) fn of(
         script: &Script,
         keeps: Keeps,
         (target, reference): (&'a dyn Prover, Option<&'a dyn Prover>),
@@ -147,7 +144,7 @@ impl<'a> KeptAnswer<'a> {
     }
 
     /// The property that `target` crashes with this message; `limit` is each run's CPU time.
-    pub fn crash(
+    pub(crate) fn crash(
         target: &'a dyn Prover,
         message: String,
         limit: Duration,
@@ -170,27 +167,27 @@ impl<'a> KeptAnswer<'a> {
     }
 
     /// CPU time of each run.
-    pub fn limit(&self) -> Duration {
+    pub(crate) fn limit(&self) -> Duration {
         self.limit
     }
 
     /// CPU seconds that the target took for the input.
-    pub fn seconds(&self) -> f64 {
+    pub(crate) fn seconds(&self) -> f64 {
         self.seconds
     }
 
     /// What the target answers.
-    pub fn answer(&self) -> &Answer {
+    pub(crate) fn answer(&self) -> &Answer {
         &self.answer
     }
 
     /// What the reference answers, if it counts.
-    pub fn reference_answer(&self) -> Option<&Answer> {
+    pub(crate) fn reference_answer(&self) -> Option<&Answer> {
         self.reference.as_ref().map(|(_, answer)| answer)
     }
 
     /// What the reference answers, if it does not count because it is neither `sat` nor `unsat`.
-    pub fn ignored(&self) -> Option<&Answer> {
+    pub(crate) fn ignored(&self) -> Option<&Answer> {
         self.ignored.as_ref()
     }
 

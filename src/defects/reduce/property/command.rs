@@ -23,7 +23,7 @@ const SAID_LINES: usize = 5;
 
 /// The property that a program ends as it ended for the input.
 #[derive(Debug)]
-pub struct ExitCode<'a> {
+pub(crate) struct ExitCode<'a> {
     shell: PathBuf,
     command: String,
     dialect: Dialect,
@@ -48,7 +48,7 @@ impl<'a> ExitCode<'a> {
     ///
     /// # Errors
     /// [`OracleError`] if the command could not be started, or the user interrupted.
-    pub fn of(
+    pub(crate) fn of(
         script: &Script,
         command: &str,
         dialect: Dialect,
@@ -74,12 +74,12 @@ impl<'a> ExitCode<'a> {
 
     /// Whether the command's end for the input says anything: the shell found the command and could
     /// run it (it ends with 127 and 126 otherwise), and the dialect can write the input.
-    pub fn is_usable(&self) -> bool {
+    pub(crate) fn is_usable(&self) -> bool {
         !matches!(self.kept, None | Some(Ending::Exit(Exit::Code(126 | 127))))
     }
 
     /// How the command ends for the input, in words.
-    pub fn kept(&self) -> String {
+    pub(crate) fn kept(&self) -> String {
         match self.kept {
             Some(Ending::Exit(Exit::Code(127))) => "the shell finds no such command".to_owned(),
             Some(Ending::Exit(Exit::Code(126))) => "the shell cannot run it".to_owned(),
@@ -93,7 +93,7 @@ impl<'a> ExitCode<'a> {
     }
 
     /// The first lines that the command wrote to standard error for the input.
-    pub fn said(&self) -> String {
+    pub(crate) fn said(&self) -> String {
         self.said.lines().take(SAID_LINES).collect::<Vec<_>>().join("\n")
     }
 

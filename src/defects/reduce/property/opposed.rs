@@ -16,7 +16,7 @@ use msf_solvers::solver::process::Interrupt;
 /// `unsat` they say may change while the script shrinks, as in the paper, unless a status is to be
 /// kept.
 #[derive(Debug)]
-pub struct Opposed<'a> {
+pub(crate) struct Opposed<'a> {
     target: &'a dyn Prover,
     trusted: Vec<&'a dyn Prover>,
     /// What the trusted solvers must say, if one answer is to stay.
@@ -29,7 +29,7 @@ pub struct Opposed<'a> {
 impl<'a> Opposed<'a> {
     /// The property that `target` says the opposite of what all of `trusted`, one solver or more,
     /// say. `limit` is each run's CPU time.
-    pub fn new(
+    pub(crate) fn new(
         target: &'a dyn Prover,
         trusted: Vec<&'a dyn Prover>,
         limit: Duration,
@@ -40,17 +40,14 @@ impl<'a> Opposed<'a> {
 
     /// The same, of scripts of which the trusted solvers say this.
     #[must_use]
-    pub fn with_status(self, status: Option<Answer>) -> Self {
+    pub(crate) fn with_status(self, status: Option<Answer>) -> Self {
         Opposed { status, ..self }
     }
 
     /// What the trusted solvers say of `script`, if they agree and the target contradicts them;
     /// else why they do not. They are asked one after the other, the target first, until one shows
     /// that the property does not hold.
-    ///
-    /// # Errors
-    /// [`OracleError`] if a solver could not be run, or the user interrupted.
-    pub fn truth(
+    pub(crate) fn truth(
         &self,
         script: &Script,
         interrupt: &Interrupt,

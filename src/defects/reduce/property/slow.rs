@@ -24,7 +24,7 @@ use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
-pub use lack::{not_quick, refusal};
+pub(crate) use lack::{not_quick, refusal};
 
 /// Looks begin with this part of the limit, unless the settings say otherwise.
 const FIRST_SHARE: u32 = 4;
@@ -39,7 +39,7 @@ const LIMITS_BETWEEN_MILESTONES: u32 = 10;
 
 /// On how many random seeds of the target the property must hold.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-pub struct Robustness {
+pub(crate) struct Robustness {
     /// Seeds that are tried: 0, 1, 2…
     pub seeds: u32,
     /// On how many of them the target must be slow.
@@ -48,7 +48,7 @@ pub struct Robustness {
 
 /// What exactly is kept.
 #[derive(Clone, Debug)]
-pub struct SlowSettings {
+pub(crate) struct SlowSettings {
     /// CPU time in which the target must fail to answer.
     pub limit: Duration,
     /// CPU time in which the reference must answer; a tenth of the limit by default.
@@ -65,7 +65,7 @@ pub struct SlowSettings {
 
 impl SlowSettings {
     /// The defaults at `limit`.
-    pub fn new(limit: Duration) -> Self {
+    pub(crate) fn new(limit: Duration) -> Self {
         let reference_limit = limit / REFERENCE_SHARE;
         SlowSettings {
             limit,
@@ -80,7 +80,7 @@ impl SlowSettings {
 
 /// The property `slow`.
 #[derive(Debug)]
-pub struct Slow<'a> {
+pub(crate) struct Slow<'a> {
     /// The solver under test.
     pub target: &'a dyn Prover,
     /// The solver that is quick.
@@ -108,7 +108,7 @@ pub struct Slow<'a> {
 
 impl<'a> Slow<'a> {
     /// The property for these solvers.
-    pub fn new(
+    pub(crate) fn new(
         target: &'a dyn Prover,
         reference: &'a dyn Prover,
         settings: SlowSettings,
@@ -181,10 +181,7 @@ impl<'a> Slow<'a> {
     }
 
     /// The reference's run, with its check of its own model if `checked`.
-    ///
-    /// # Errors
-    /// [`OracleError`]
-    pub fn ask_reference(
+    pub(crate) fn ask_reference(
         &self,
         script: &Script,
         checked: bool,
@@ -202,10 +199,7 @@ impl<'a> Slow<'a> {
     }
 
     /// The target's run.
-    ///
-    /// # Errors
-    /// [`OracleError`]
-    pub fn ask_target(
+    pub(crate) fn ask_target(
         &self,
         script: &Script,
         seed: Option<u32>,
@@ -221,10 +215,7 @@ impl<'a> Slow<'a> {
 
     /// On how many of `seeds` seeds the target is slow under the limit. Ends early once `enough`
     /// are, or can no more be.
-    ///
-    /// # Errors
-    /// [`OracleError`]
-    pub fn slow_seeds(
+    pub(crate) fn slow_seeds(
         &self,
         script: &Script,
         seeds: u32,
@@ -279,7 +270,7 @@ impl<'a> Slow<'a> {
     }
 
     /// The limit of a look at the target, CPU time.
-    pub fn look(&self) -> Duration {
+    pub(crate) fn look(&self) -> Duration {
         let part = self.settings.limit / self.share.load(Ordering::Relaxed).max(1);
         part.max(self.shortest_look).min(self.settings.limit)
     }

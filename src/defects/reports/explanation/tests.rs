@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::defects::explain::Dimension;
+use crate::defects::explain::Ranking;
 use crate::defects::explain::growth::Point;
-use crate::defects::explain::{HotLine, Ranking};
+use crate::defects::explain::rank::HotLine;
 
 fn hot(fast: Option<RunTotals>) -> Hot {
     let function = |name: &str, fast, ratio| HotFunction {

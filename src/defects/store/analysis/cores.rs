@@ -29,8 +29,7 @@ const LOOK_SHARE: u32 = 8;
 
 /// The solvers and limits of a reduction.
 #[derive(Clone, Copy)]
-#[expect(missing_debug_implementations, reason = "a closure has none")]
-pub struct Cores<'a> {
+pub(crate) struct Cores<'a> {
     /// The solver that is slow.
     pub target: &'a dyn Prover,
     /// The one that is quick.
@@ -55,7 +54,7 @@ pub struct Cores<'a> {
 
 impl<'a> Cores<'a> {
     /// The property that the target is slow and the reference is quick.
-    pub fn slow(&self) -> Slow<'a> {
+    pub(crate) fn slow(&self) -> Slow<'a> {
         let mut settings = SlowSettings::new(self.limit);
         settings.check_models = self.check_models;
         settings.look_share = LOOK_SHARE;

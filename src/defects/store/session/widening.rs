@@ -16,7 +16,7 @@ use msf_solvers::solver::process::Interrupt;
 
 /// What a widened core must be.
 #[derive(Clone, Copy, Debug)]
-pub struct Widening<'a> {
+pub(crate) struct Widening<'a> {
     /// The property that the reduction has kept. The reference must stay as quick as this demands.
     pub slow: &'a Slow<'a>,
     /// CPU time in which the target must fail to answer: that of the confirmation.
@@ -28,10 +28,7 @@ pub struct Widening<'a> {
 impl Widening<'_> {
     /// The first copy of `core` with 2, 3 or 4 times its widths that is slow enough; `None` if none
     /// is, or it has no bit-vectors.
-    ///
-    /// # Errors
-    /// [`OracleError`] if a solver could not be run, or the user interrupted.
-    pub fn wider(
+    pub(crate) fn wider(
         &self,
         core: &Script,
         interrupt: &Interrupt,

@@ -8,7 +8,8 @@ use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
 use crate::defects::reports::Evidence;
 use crate::defects::reports::issue::tests::confirmed;
-use crate::defects::store::{Depth, Entry, Error, Examine, Runs, Setting, Work};
+use crate::defects::store::examine::Depth;
+use crate::defects::store::{Entry, Error, Examine, Runs, Setting, Work};
 use msf_smt::smtlib::script::Script;
 
 /// Notes the facts of one step on a candidate.

@@ -8,7 +8,7 @@ use msf_solvers::evaluate::evaluation::{BredScript, Origin, ScriptId};
 
 /// One member of the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct MemberRecord {
+pub(crate) struct MemberRecord {
     pub id: u32,
     pub generation: u32,
     pub slot: u32,
@@ -45,7 +45,7 @@ fn is_true(flag: &bool) -> bool {
 
 impl MemberRecord {
     /// The bred script that was recorded; `script` is its text, read.
-    pub fn bred_script(&self, script: Script) -> Option<BredScript> {
+    pub(crate) fn bred_script(&self, script: Script) -> Option<BredScript> {
         Some(BredScript {
             id: ScriptId(self.id),
             generation: self.generation,
@@ -61,7 +61,7 @@ impl MemberRecord {
 
 /// The state after a generation. The archive is the frame's body.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct CheckpointRecord {
+pub(crate) struct CheckpointRecord {
     /// The generation that is over.
     pub generation: u32,
     /// The number of the next script.

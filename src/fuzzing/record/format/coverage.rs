@@ -9,7 +9,7 @@ use msf_support::storage::Row;
 
 /// One line of the archive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CoverageRow {
+pub(crate) struct CoverageRow {
     pub file: String,
     pub line: u32,
     /// The most that any run executed it.
@@ -22,7 +22,7 @@ impl Row for CoverageRow {
 
 /// Which line each slot is: all that recorded counts need of the instrumented build.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LineTable {
+pub(crate) struct LineTable {
     /// Names the build; counts of different builds do not mix.
     pub fingerprint: u64,
     /// File names.
@@ -49,7 +49,7 @@ impl LineTable {
     }
 
     /// The file and line of a slot; `None` beyond the table.
-    pub fn location(&self, slot: LineSlot) -> Option<(&str, u32)> {
+    pub(crate) fn location(&self, slot: LineSlot) -> Option<(&str, u32)> {
         let file = *self.file_of_slot.get(slot.index())?;
         Some((self.files.get(file as usize)?, *self.line_of_slot.get(slot.index())?))
     }

@@ -10,7 +10,7 @@ use msf_solvers::solver::profile::SolverSpec;
 
 /// Versions, machine, command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Environment {
+pub(crate) struct Environment {
     /// This program's version.
     pub version: String,
     /// The command line.
@@ -41,7 +41,7 @@ impl Environment {
 
 /// One solver of the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SolverRecord {
+pub(crate) struct SolverRecord {
     /// The profile's name.
     pub name: String,
     /// What the solver says its version is.

@@ -7,7 +7,7 @@ use msf_support::storage::Row;
 
 /// How the search ranked a script when it first saw it.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct FirstRanking {
+pub(crate) struct FirstRanking {
     /// Coverage score (Algorithm 2) in the generation of birth; none until it is known.
     pub coverage_score: Option<f64>,
     /// The front, 0 the best; none for an invalid script, and until the generation is over.
@@ -22,7 +22,7 @@ pub struct FirstRanking {
 
 /// One evaluation. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct EvaluationRow {
+pub(crate) struct EvaluationRow {
     pub id: u32,
     pub generation: u32,
     pub slot: u32,
@@ -81,7 +81,7 @@ impl Row for EvaluationRow {
 impl EvaluationRow {
     /// The row of an evaluation. `bytes` is the length of the script as the target reads it;
     /// `trace_lines` the length of its trace.
-    pub fn new(
+    pub(crate) fn new(
         evaluated: &Evaluated,
         bytes: u64,
         trace_lines: Option<u64>,

@@ -7,7 +7,7 @@ use msf_solvers::solver::answer::Answer;
 
 /// What a run has used when a frame is written, over all its processes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Spent {
+pub(crate) struct Spent {
     /// Wall seconds.
     pub wall_seconds: f64,
     /// CPU seconds of our process and all its children.
@@ -51,7 +51,7 @@ impl From<TimedRecord> for Timed {
 
 /// An evaluation; the frame's body holds the line counts.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct ObservationHead {
+pub(crate) struct ObservationHead {
     pub id: u32,
     pub generation: u32,
     /// Hexadecimal: the key under which a replay looks it up.
@@ -65,7 +65,7 @@ pub struct ObservationHead {
 
 impl ObservationHead {
     /// The head of an evaluation's frame.
-    pub fn new(evaluated: &Evaluated, trace_lines: Option<u64>) -> Self {
+    pub(crate) fn new(evaluated: &Evaluated, trace_lines: Option<u64>) -> Self {
         let observation = &evaluated.observation;
         ObservationHead {
             id: evaluated.bred.id.0,

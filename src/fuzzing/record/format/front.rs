@@ -6,7 +6,7 @@ use msf_support::storage::Row;
 
 /// One member of the Pareto front.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct FrontRow {
+pub(crate) struct FrontRow {
     pub id: u32,
     pub generation: u32,
     pub slot: u32,

@@ -7,7 +7,7 @@ use msf_support::storage::Row;
 
 /// One generation, after survival. Means are over the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct GenerationRow {
+pub(crate) struct GenerationRow {
     pub generation: u32,
     /// Scripts bred and evaluated in this generation.
     pub evaluations: u64,

@@ -8,7 +8,7 @@ use msf_solvers::coverage::{Archive, LineSlot};
 /// The tracefile of an archive: per file, ascending, each line of `lines` with the most that any
 /// run executed it (0 if none did), then how many lines there are (`LF`) and how many ran (`LH`). A
 /// line that several functions share counts once.
-pub fn tracefile(lines: &LineTable, archive: &Archive) -> String {
+pub(crate) fn tracefile(lines: &LineTable, archive: &Archive) -> String {
     let mut text = String::new();
     let mut ran = archive.iter().peekable();
     let slots = (0..lines.line_of_slot.len() as u32).map(|index| {

@@ -7,7 +7,7 @@ use msf_support::storage::Row;
 
 /// Both solvers on one member of the result set. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct ResultRow {
+pub(crate) struct ResultRow {
     pub id: u32,
     pub limit_seconds: f64,
     pub target_result: String,
@@ -33,7 +33,7 @@ impl Row for ResultRow {
 
 impl ResultRow {
     /// The row of script `id`.
-    pub fn new(id: u32, limit_seconds: f64, target: &Timed, reference: &Timed) -> Self {
+    pub(crate) fn new(id: u32, limit_seconds: f64, target: &Timed, reference: &Timed) -> Self {
         ResultRow {
             id,
             limit_seconds,

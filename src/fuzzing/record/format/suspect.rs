@@ -7,7 +7,7 @@ use msf_support::storage::Row;
 
 /// One suspect.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct SuspectRow {
+pub(crate) struct SuspectRow {
     pub id: u32,
     pub generation: u32,
     pub suspicion: Suspicion,

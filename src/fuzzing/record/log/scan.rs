@@ -13,7 +13,7 @@ const STRETCH: usize = 1 << 20;
 
 /// What a log holds besides sound frames.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Damage {
+pub(crate) struct Damage {
     /// Bytes that are no frame, with sound frames behind them: something has changed the file after
     /// it was written.
     pub gaps: Vec<Range<u64>>,

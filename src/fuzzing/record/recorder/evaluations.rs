@@ -8,7 +8,7 @@ use msf_support::storage::{RecordError, each_row, names};
 
 impl Recorder {
     /// The rows of `evaluations.csv` from here on belong to a new generation.
-    pub fn begin_generation(&mut self) {
+    pub(crate) fn begin_generation(&mut self) {
         self.generation_start = self.evaluations.position();
         self.work.clear();
     }
@@ -71,7 +71,7 @@ impl Recorder {
     ///
     /// # Errors
     /// [`RecordError`] if that cannot be read.
-    pub fn fingerprints_before(&self, id: u32) -> Result<Vec<u128>, RecordError> {
+    pub(crate) fn fingerprints_before(&self, id: u32) -> Result<Vec<u128>, RecordError> {
         let mut found: Vec<u128> = self.log.fingerprints_before(id).collect();
         if found.len() < id as usize {
             for row in each_row::<EvaluationRow>(&self.directory.path(names::EVALUATIONS))? {
@@ -84,10 +84,7 @@ impl Recorder {
     }
 
     /// Records an evaluation that was lost and is made again; its row is there.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn evaluation_again(
+    pub(crate) fn evaluation_again(
         &mut self,
         evaluated: &Evaluated,
         spent: Spent,

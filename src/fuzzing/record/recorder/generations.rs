@@ -40,10 +40,7 @@ impl Recorder {
 
     /// Records the end of a generation: its rows once more, in slot order and with ranks, and its
     /// own row.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn generation(
+    pub(crate) fn generation(
         &mut self,
         rows: &[EvaluationRow],
         row: &GenerationRow,
@@ -55,10 +52,7 @@ impl Recorder {
     }
 
     /// Records that the run stops within a generation. The checkpoint stays before that generation.
-    ///
-    /// # Errors
-    /// [`RecordError::Write`].
-    pub fn stopped(
+    pub(crate) fn stopped(
         &mut self,
         rows: &[EvaluationRow],
         row: &GenerationRow,
@@ -106,7 +100,7 @@ impl Recorder {
     ///
     /// # Errors
     /// [`RecordError::Write`]; the old checkpoint stays.
-    pub fn checkpoint(&mut self, checkpoint: &Checkpoint) -> Result<(), RecordError> {
+    pub(crate) fn checkpoint(&mut self, checkpoint: &Checkpoint) -> Result<(), RecordError> {
         // What the checkpoint counts on must be on the disk before it.
         self.sync()?;
         checkpoint.write(&self.directory)?;

@@ -1,9 +1,7 @@
 //! Crowding within a front: by traces (Eq. 4), and NSGA-II's own by objectives.
 
-use crate::fuzzing::search::Objectives;
-
 /// Tells how similar two scripts are (Eq. 3): from 0, nothing in common, to 1, the same.
-pub trait Similarity {
+pub(crate) trait Similarity {
     /// The similarity of the scripts at two positions. Symmetric.
     fn similarity(&self, one: usize, other: usize) -> f64;
 }
@@ -19,7 +17,7 @@ const LONE_MEMBER: f64 = 1.0;
 
 /// Eq. 4: one minus the mean similarity to the others of the front; from 0, crowded, to 1, alone.
 /// In the front's order.
-pub fn trace_crowding(front: &[usize], similarity: &(impl Similarity + ?Sized)) -> Vec<f64> {
+pub(crate) fn trace_crowding(front: &[usize], similarity: &(impl Similarity + ?Sized)) -> Vec<f64> {
     if front.len() < 2 {
         return vec![LONE_MEMBER; front.len()];
     }
@@ -65,6 +63,7 @@ pub(crate) fn distances(front: &[usize], objectives: &[impl AsRef<[f64]>]) -> Ve
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fuzzing::search::Objectives;
     use proptest::prelude::*;
 
     #[test]

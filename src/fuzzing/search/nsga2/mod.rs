@@ -12,12 +12,12 @@
 //! d       4                   30          1                                 no
 //! ```
 
-pub mod crowding;
-pub mod sort;
-pub mod survival;
-pub mod tournament;
+pub(crate) mod crowding;
+pub(crate) mod sort;
+pub(crate) mod survival;
+pub(crate) mod tournament;
 
-pub use crowding::{Similarity, crowding_distance, trace_crowding};
-pub use sort::fast_non_dominated_sort;
-pub use survival::{Ranked, survive};
-pub use tournament::{dominance_tournament, rank_tournament};
+pub(crate) use crowding::trace_crowding;
+pub(crate) use sort::fast_non_dominated_sort;
+pub(crate) use survival::Ranked;
+pub(crate) use tournament::rank_tournament;

@@ -8,7 +8,7 @@ use crate::fuzzing::search::objectives::dominates;
 /// each front is in ascending order.
 ///
 /// Quadratic in the number of scripts: 3,160 comparisons at 80.
-pub fn fast_non_dominated_sort(objectives: &[Objectives]) -> Vec<Vec<usize>> {
+pub(crate) fn fast_non_dominated_sort(objectives: &[Objectives]) -> Vec<Vec<usize>> {
     fronts(objectives)
 }
 

@@ -1,11 +1,10 @@
 //! Survival: whole fronts while they fit, then the least crowded of the next.
 
 use super::sort::fronts;
-use crate::fuzzing::search::Objectives;
 
 /// What the sort found out about one script.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Ranked {
+pub(crate) struct Ranked {
     /// Position in the slice that was sorted.
     pub index: usize,
     /// The front: 0 is the best.
@@ -58,6 +57,7 @@ pub(crate) fn survivors(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fuzzing::search::Objectives;
 
     #[test]
     fn the_front_that_does_not_fit_is_cut_by_crowding() {

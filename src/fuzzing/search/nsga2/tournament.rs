@@ -4,13 +4,12 @@ use rand::Rng;
 use rand::seq::SliceRandom;
 
 use super::Ranked;
-use crate::fuzzing::search::Objectives;
 use crate::fuzzing::search::objectives::dominates;
 
 /// Chooses `count` parents for generation 0 by binary tournament on rank (Algorithm 1, line 6:
 /// crowding is not known yet). `ranks` holds the front of each script, 0 the best; a tie goes
 /// to the lower position.
-pub fn rank_tournament(ranks: &[usize], count: usize, rng: &mut impl Rng) -> Vec<usize> {
+pub(crate) fn rank_tournament(ranks: &[usize], count: usize, rng: &mut impl Rng) -> Vec<usize> {
     tournament(ranks.len(), count, rng, |one, other| ranks[other] < ranks[one])
 }
 
@@ -79,6 +78,7 @@ fn tournament(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fuzzing::search::Objectives;
     use proptest::prelude::*;
     use rand::SeedableRng;
     use rand_xoshiro::Xoshiro256PlusPlus;

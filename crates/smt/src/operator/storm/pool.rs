@@ -87,6 +87,7 @@ impl Pools {
     }
 
     /// The constructed formulas.
+    #[cfg(test)]
     pub(crate) fn constructed(&self) -> &[Formula] {
         &self.constructed
     }

@@ -48,9 +48,6 @@ pub struct Seed {
 impl Seed {
     /// The first question of `script`, whose mutants hold what `solvers` admits whatever the logic,
     /// and what the script itself holds. Each mutant is read back from its text as the same script.
-    ///
-    /// # Errors
-    /// As for [`normalise_seed`].
     pub fn of(script: &Script, solvers: &Fragment) -> Result<Self, SeedError> {
         let (script, reading) = as_read(normalise_seed(script)?);
         // What a seed holds beyond the common rules is no reason to make more of it.
@@ -62,7 +59,7 @@ impl Seed {
     }
 
     /// The script as it is mutated.
-    pub(crate) fn script(&self) -> &Script {
+    pub fn script(&self) -> &Script {
         &self.script
     }
 

@@ -7,9 +7,6 @@ use super::{Budget, GaveUp, Node, Regex, Regexes};
 
 impl Regexes {
     /// Whether a word is in the language.
-    ///
-    /// # Errors
-    /// [`GaveUp`] if the budget does not suffice.
     pub fn matches(
         &mut self,
         word: &[u32],
@@ -32,9 +29,6 @@ impl Regexes {
     }
 
     /// The words that, put after `character`, are in the language.
-    ///
-    /// # Errors
-    /// [`GaveUp`] if the budget does not suffice.
     pub(crate) fn derivative(
         &mut self,
         regex: Regex,

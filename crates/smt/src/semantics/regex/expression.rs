@@ -65,6 +65,7 @@ impl Language {
     }
 
     /// `str.to_re`: the language of this word alone.
+    #[cfg(test)]
     pub(crate) fn word(text: &str) -> Language {
         Language::new(Form::Word(text.chars().map(u32::from).collect()), Vec::new())
     }

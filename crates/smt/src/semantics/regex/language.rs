@@ -10,9 +10,6 @@ use super::{Budget, GaveUp, Node, Regex, Regexes};
 
 impl Regexes {
     /// Whether two languages have the same words: `=` on the sort `RegLan`.
-    ///
-    /// # Errors
-    /// [`GaveUp`] if the budget does not suffice.
     pub(crate) fn equivalent(
         &mut self,
         left: Regex,

@@ -20,9 +20,6 @@ impl Languages {
     }
 
     /// `str.in_re`: whether the word is in the language.
-    ///
-    /// # Errors
-    /// [`GaveUp`] if the budget does not suffice.
     pub fn matches(
         &mut self,
         word: &[u32],
@@ -34,9 +31,6 @@ impl Languages {
     }
 
     /// `=` on the sort `RegLan`: whether two languages have the same words.
-    ///
-    /// # Errors
-    /// [`GaveUp`] if the budget does not suffice.
     pub(crate) fn equivalent(
         &mut self,
         left: &Language,
@@ -48,9 +42,6 @@ impl Languages {
     }
 
     /// `str.replace_re`: `text` with the first match of the language replaced.
-    ///
-    /// # Errors
-    /// [`ReplaceError`].
     pub fn replace(
         &mut self,
         text: &[u32],
@@ -64,9 +55,6 @@ impl Languages {
 
     /// `str.replace_re_all`: `text` with all matches that are not empty replaced, from left to
     /// right.
-    ///
-    /// # Errors
-    /// [`ReplaceError`].
     pub fn replace_all(
         &mut self,
         text: &[u32],
@@ -79,9 +67,6 @@ impl Languages {
     }
 
     /// `str.indexof_re`: where the first match from `start` on begins, or −1.
-    ///
-    /// # Errors
-    /// [`GaveUp`] if the budget does not suffice.
     pub(crate) fn index_of(
         &mut self,
         text: &[u32],

@@ -29,9 +29,6 @@ enum Empty {
 impl Regexes {
     /// `str.replace_re`: `text` with the first match of the language replaced. If the language has
     /// the empty word, that is a match before everything, so that its replacement is prepended.
-    ///
-    /// # Errors
-    /// [`ReplaceError`].
     pub fn replace(
         &mut self,
         text: &[u32],
@@ -47,9 +44,6 @@ impl Regexes {
 
     /// `str.replace_re_all`: `text` with all matches that are not empty replaced, from left to
     /// right.
-    ///
-    /// # Errors
-    /// [`ReplaceError`].
     pub fn replace_all(
         &mut self,
         text: &[u32],
@@ -73,9 +67,6 @@ impl Regexes {
     /// `str.indexof_re` (cvc5): the first position from `start` on at which a word of the language
     /// begins, or -1. A `start` outside of `text` has no position after it; the length is not
     /// outside.
-    ///
-    /// # Errors
-    /// [`GaveUp`] if the budget does not suffice.
     pub(crate) fn index_of(
         &mut self,
         text: &[u32],

@@ -51,7 +51,7 @@ pub(crate) fn two_units() -> (tempfile::TempDir, CoverageMap) {
 }
 
 /// A run in which these functions had these counters.
-pub fn run(map: &CoverageMap, functions: &[u32], values: &[u64]) -> Counters {
+pub(crate) fn run(map: &CoverageMap, functions: &[u32], values: &[u64]) -> Counters {
     Counters {
         fingerprint: map.fingerprint(),
         functions: functions.to_vec(),
@@ -89,17 +89,4 @@ fn a_layout_is_named_once_it_is_learnt() {
     assert_eq!(map.any_layout(), 0);
     map.learn_layout(42, Layout { places: Vec::new() });
     assert_eq!(map.any_layout(), 42);
-}
-
-#[test]
-fn an_archive_lists_only_the_covered_lines_that_the_map_has() {
-    let (_notes, map) = two_units();
-    let mut archive = Archive::new([0, 0, 0, 1, 1, 1, 1].into());
-    archive.merge(
-        &[(0, 5), (4, 2), (6, 9)]
-            .map(|(slot, count)| (LineSlot::new(slot), count))
-            .into_iter()
-            .collect(),
-    );
-    assert_eq!(archive.rows(&map).collect::<Vec<_>>(), [("a.c", 10, 5), ("b.c", 11, 2)]);
 }

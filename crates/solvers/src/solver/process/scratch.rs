@@ -48,9 +48,6 @@ pub struct Scratch {
 
 impl Scratch {
     /// Makes an empty folder.
-    ///
-    /// # Errors
-    /// [`ProcessError::Scratch`] when it cannot be made.
     pub fn new() -> Result<Self, ProcessError> {
         match Medium::best() {
             Medium::Memory => Self::at(Medium::Memory).or_else(|_| Self::at(Medium::Disk)),
@@ -59,9 +56,6 @@ impl Scratch {
     }
 
     /// Makes an empty folder on disk, for what may be large.
-    ///
-    /// # Errors
-    /// [`ProcessError::Scratch`] when it cannot be made.
     pub fn on_disk() -> Result<Self, ProcessError> {
         Self::at(Medium::Disk)
     }

@@ -55,9 +55,6 @@ impl Profiles {
     }
 
     /// The built-in profiles, and those of a user's file if there is one.
-    ///
-    /// # Errors
-    /// As [`Profiles::add_file`].
     pub fn with_file(path: Option<&Path>) -> Result<Self, ProfileError> {
         let mut profiles = Profiles::built_in();
         if let Some(path) = path {

@@ -15,9 +15,6 @@ use crate::solver::profile::{ProfileError, Profiles, SolverSpec, Version};
 
 /// The built-in profiles and those of `file`. A solver whose releases are followed has the version
 /// that `setup` found last, where nothing else is asked for.
-///
-/// # Errors
-/// As [`Profiles::with_file`].
 pub fn known_profiles(file: Option<&Path>, cache: &Cache) -> Result<Profiles, ProfileError> {
     let mut profiles = Profiles::with_file(file)?;
     let found = found(cache);
@@ -28,9 +25,6 @@ pub fn known_profiles(file: Option<&Path>, cache: &Cache) -> Result<Profiles, Pr
 /// Gets `spec`; of a solver that is named without a version and whose releases are followed, the
 /// newest, which is remembered once it works. Where nobody can say which that is, the version that
 /// was known before.
-///
-/// # Errors
-/// As [`provide`].
 pub fn provide_newest(spec: &SolverSpec, setup: &Setup<'_>) -> Result<Solver, ProvisionError> {
     let Some(package) = setup.profiles.followed(spec) else { return provide(spec, setup) };
     (setup.progress)(Step::Stage(&format!("asking for the newest release of {package}")));

@@ -60,9 +60,6 @@ fn decide(solver: &Solver, scripts: SelfTest, interrupt: &Interrupt) -> Result<(
 /// The same, and whatever else its profile says that it takes: a random seed, the question for a
 /// model, the check of its own model, a limit of its own. A run of hours must not find out at its
 /// end that one of these was refused each time.
-///
-/// # Errors
-/// As [`self_test`].
 pub fn probe(solver: &Solver, interrupt: &Interrupt) -> Result<(), ProvisionError> {
     let solver = &solver.without_tactic();
     decide(solver, solver.profile.self_test, interrupt)?;

@@ -15,10 +15,11 @@ use msf_solvers::solver::process::Interrupt;
 impl Slow<'_> {
     /// Asks both solvers once more, and says why `script`, which was judged to lack the property,
     /// lacks it.
-    ///
-    /// # Errors
-    /// [`OracleError`]
-    pub fn lack(&self, script: &Script, interrupt: &Interrupt) -> Result<String, OracleError> {
+    pub(crate) fn lack(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<String, OracleError> {
         let limit = self.settings.limit;
         Ok(match self.lack_within(script, limit, Rigour::Input, interrupt)? {
             Ok(timed) => {
@@ -36,10 +37,7 @@ impl Slow<'_> {
 
     /// Looks at a script for the first time: why it lacks the property; none if it seems to have
     /// it.
-    ///
-    /// # Errors
-    /// [`OracleError`]
-    pub fn lack_at_first_look(
+    pub(crate) fn lack_at_first_look(
         &self,
         script: &Script,
         interrupt: &Interrupt,
@@ -117,12 +115,12 @@ impl Slow<'_> {
 }
 
 /// That the solver of this name does not take the script, if that is what it answers.
-pub fn refusal(solver: &str, answer: &Answer) -> Option<String> {
+pub(crate) fn refusal(solver: &str, answer: &Answer) -> Option<String> {
     answer.is_refusal().then(|| format!("{solver} does not accept the script: {answer}"))
 }
 
 /// That the reference of this name does not answer within so many seconds.
-pub fn not_quick(reference: &str, timed: &Timed, within: f64) -> String {
+pub(crate) fn not_quick(reference: &str, timed: &Timed, within: f64) -> String {
     let Timed { answer, cpu_seconds, .. } = timed;
     format!(
         "{reference} is not quick: {answer} after {cpu_seconds:.2} s of CPU time, where it must \
