@@ -47,7 +47,7 @@ run_quick_tests() {
     local output
     cargo test --locked --lib --test integration --no-run
     output=$(cargo test --locked --lib --quiet -- --skip engine_tests::report_page:: 2>&1) || { echo "$output" >&2 && exit 101; }
-    echo "unit tests: ${output##*test result: }"
+    sed -n 's/^test result:/unit tests:/p' <<<"$output"
     run_tests quick --filterset 'kind(test)'
 }
 

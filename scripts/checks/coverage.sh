@@ -26,13 +26,14 @@ cargo test --locked --no-run --message-format=json --quiet | sed -n 's/.*"execut
 "$profdata" merge --sparse --failure-mode=all "$folder"/counters/*.profraw -o "$folder/tests.profdata"
 mapfile -t programs <"$folder/programs"
 "$cov" export --format=lcov --instr-profile "$folder/tests.profdata" --ignore-filename-regex '/tests(\.rs$|/)' \
-    "${programs[@]/#/--object=}" --sources src >"$folder/lcov.info"
-awk -F: -v root="$(pwd -P)/src/" '
+    "${programs[@]/#/--object=}" --sources src crates >"$folder/lcov.info"
+awk -F: -v root="$(pwd -P)/" '
     function row(name, key) {
         return sprintf("%-24s %7d %7d %6.1f %% %10d %6.1f %%", name, sum["LF", key], sum["LF", key] - sum["LH", key],
             100 * sum["LH", key] / sum["LF", key], sum["FNF", key], 100 * sum["FNH", key] / sum["FNF", key])
     }
-    $1 == "SF" { module = substr($0, length("SF:" root) + 1); match(module, /^[a-z_]+(\/[a-z_]+)?/)
+    $1 == "SF" { module = substr($0, length("SF:" root) + 1)
+        sub(/^crates\//, "", module); sub(/src\//, "", module); match(module, /^[a-z_]+(\/[a-z_]+)?/)
         module = substr(module, 1, RLENGTH); modules[module] }
     $1 ~ /^(LF|LH|FNF|FNH)$/ { sum[$1, module] += $2; sum[$1, "*"] += $2 }
     END {

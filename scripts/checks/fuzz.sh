@@ -94,7 +94,7 @@ trap 'rm -rf "$scratch"' EXIT
 
 if [ "${1:-}" = --ci ]; then
     # For so few runs, optimising would take longer than it saves.
-    build --config profile.dev.package.mulstringfuzz.opt-level=0
+    build --config=profile.dev.package.{mulstringfuzz,msf-smt,msf-solvers,msf-support}.opt-level=0
 else
     build
 fi

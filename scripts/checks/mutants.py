@@ -28,14 +28,14 @@ WORK = TARGET / "mutants"
 COPY = WORK / "crate"
 MODULES = ["fuzzing/search", "solvers/evaluate", "solvers/coverage", "smt/semantics", "defects/known"]
 MODULES += ["defects/oracle/judge", "defects/store"]
-# Integration tests that need only the library. They become modules of its unit tests.
+CRATES = ["support", "smt", "solvers"]
+# The integration tests that are quick enough to run on mutants.
 INTEGRATION_TESTS = ["ground_terms", "coverage_equals_gcov", "evaluate_real", "written_real"]
 # A test is not used if one of its processes takes more CPU seconds than this without a mutant.
 LONGEST_TEST = 3
 
 SWITCH = """
-extern crate self as mulstringfuzz;
-mod mutant {
+pub mod mutant {
     use std::io::Write;
     use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
@@ -98,17 +98,22 @@ def write(path, content):
 def copy_project():
     names = subprocess.check_output(["git", "ls-files", "-zco", "--exclude-standard"], cwd=ROOT, text=True)
     for name in filter(lambda name: (ROOT / name).is_file(), names.split("\0")):
-        content = (ROOT / name).read_bytes()
-        if name.startswith("tests/integration/"):
-            content = content.replace(b"crate::", b"crate::integration::")
-        write(COPY / name, content)
+        write(COPY / name, (ROOT / name).read_bytes())
         shutil.copymode(ROOT / name, COPY / name)
+    with contextlib.suppress(FileExistsError):
+        (COPY / "crates/solvers/gcov-tools").symlink_to("../../gcov-tools")
+
+
+def source(module):
+    """The path of a module such as smt/semantics, without its extension."""
+    first, _, rest = module.partition("/")
+    return f"crates/{first}/src/{rest}".rstrip("/") if first in CRATES else f"src/{module}"
 
 
 def list_mutants(modules):
-    files = [f"--file=src/{module}{rest}" for module in modules for rest in ("/**/*.rs", ".rs")]
+    files = [f"--file={source(module)}{rest}" for module in modules for rest in ("/**/*.rs", ".rs")]
     tool = subprocess.check_output([ROOT / "scripts/tool.sh", "cargo-mutants"], text=True).strip()
-    listed = json.loads(subprocess.check_output([tool, "mutants", "--list", "--json", *files], cwd=COPY))
+    listed = json.loads(subprocess.check_output([tool, "mutants", "--workspace", "--list", "--json", *files], cwd=COPY))
     seen = collections.Counter()
     return [Mutant(number, each, seen) for number, each in enumerate(listed, 1)]
 
@@ -120,11 +125,11 @@ def woven(text, mutants):
         functions[mutant.extent].append(mutant)
     insertions = []
     for (start, end), own in functions.items():
-        opening = "crate::mutant::listed({" if own[0].iterates else "({"
+        opening = "msf_support::mutant::listed({" if own[0].iterates else "({"
         arms = "".join(f"\n// mutant {it.number}\n{it.number} => return {opening}{it.body}}})," for it in own)
         switch = "static CHOSEN: std::sync::atomic::AtomicUsize = std::sync::atomic::AtomicUsize::new(usize::MAX);"
         name = json.dumps(own[0].function + "\n")
-        switch += f"match crate::mutant::chosen(&CHOSEN, {name}) {{{arms}\n// mutant 0\n_ => {{}} }};"
+        switch += f"match msf_support::mutant::chosen(&CHOSEN, {name}) {{{arms}\n// mutant 0\n_ => {{}} }};"
         insertions += [(start, switch + opening), (end, "})")] if own[0].iterates else [(start, switch)]
     for place, insertion in sorted(insertions, reverse=True):
         text = text[:place] + insertion + text[place:]
@@ -143,24 +148,23 @@ def blamed(message):
 
 
 def build(mutants, verdicts):
-    """Builds the tests, and drops mutants until they compile. Returns the test program."""
-    modules = "".join(f"mod {test}; " for test in ["support", *INTEGRATION_TESTS])
-    tests = f'#[path = "../tests/integration"] mod integration {{ {modules}}}\n'
-    library = COPY / "src/lib.rs"
-    library.write_text("#![allow(warnings)]\n" + library.read_text() + SWITCH + tests)
+    """Builds the tests, and drops mutants until they compile. Returns the test programs by their crates."""
+    library = COPY / "crates/support/src/lib.rs"
+    library.write_text(library.read_text() + "extern crate self as msf_support;" + SWITCH)
     originals = {it.file: (COPY / it.file).read_text() for it in mutants}
-    profile = [f"--config=profile.dev.package.mulstringfuzz.{setting}=0" for setting in ("opt-level", "debug")]
+    packages = ["mulstringfuzz", *(f"msf-{name}" for name in CRATES)]
+    profile = [f"--config=profile.dev.package.{package}.opt-level=0" for package in packages]
     while True:
         mutants = [it for it in mutants if verdicts.get(it.key) != "unviable"]
         print(f"building with {len(mutants)} mutants", flush=True)
         for file, text in originals.items():
             write(COPY / file, woven(text, [it for it in mutants if it.file == file]).encode())
-        command = ["cargo", "test", "-q", "--lib", "--no-run", "--message-format=json", f"--target-dir={TARGET}", *profile]
-        environment = {**os.environ, "CARGO_TARGET_TMPDIR": str(WORK), "CARGO_BIN_EXE_mulstringfuzz": "unused"}
-        built = subprocess.run(command, cwd=COPY, env=environment, stdout=subprocess.PIPE)
+        command = ["cargo", "test", "-q", "--lib", "--test=integration", "--no-run", "--message-format=json", *profile]
+        built = subprocess.run([*command, f"--target-dir={WORK / 'target'}"], cwd=COPY, stdout=subprocess.PIPE)
         said = [json.loads(line) for line in built.stdout.splitlines()]
         if built.returncode == 0:
-            return next(each["executable"] for each in said if each.get("executable"))
+            tests = [each for each in said if each.get("executable") and each["profile"]["test"]]
+            return {each["target"]["name"].removeprefix("msf_"): each["executable"] for each in tests}
         errors = [each["message"] for each in said if each.get("message", {}).get("level") == "error"]
         unviable = {number for error in errors for number in blamed(error)} - {0}
         if not unviable:
@@ -168,8 +172,9 @@ def build(mutants, verdicts):
         verdicts.update({it.key: "unviable" for it in mutants if it.number in unviable})
 
 
-def run_test(program, test, cpu_seconds, **variables):
+def run_test(programs, test, cpu_seconds, **variables):
     """Runs one test under limits. Returns its exit code (negative: a signal) and its CPU seconds."""
+    crate, name = test.split("::", 1)
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as scratch:
         # A cache of its own, with the solvers: a mutant must not leave a wrong coverage map behind.
         cache = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "mulstringfuzz"
@@ -181,7 +186,7 @@ def run_test(program, test, cpu_seconds, **variables):
         limits = ["prlimit", f"--cpu={math.ceil(cpu_seconds)}:", f"--data={4 << 30}:", "--core=0"]
         quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
         child = subprocess.Popen(
-            [*limits, program, "--exact", test], cwd=COPY, env={**os.environ, **variables}, process_group=0, **quiet
+            [*limits, programs[crate], "--exact", name], cwd=COPY, env={**os.environ, **variables}, process_group=0, **quiet
         )
         guard = threading.Timer(20 + 5 * cpu_seconds, os.kill, [child.pid, signal.SIGXCPU])
         guard.start()
@@ -193,20 +198,20 @@ def run_test(program, test, cpu_seconds, **variables):
         return child.returncode, usage.ru_utime + usage.ru_stime
 
 
-def survey(program, test):
+def survey(programs, test):
     """What a test costs without a mutant, and which functions it reaches; none if it fails or takes too long."""
     if test.startswith("integration::"):
         # The first run may build what later ones share.
-        run_test(program, test, LONGEST_TEST)
+        run_test(programs, test, LONGEST_TEST)
     with tempfile.NamedTemporaryFile("r") as reached:
-        code, seconds = run_test(program, test, LONGEST_TEST, REACHED=reached.name)
+        code, seconds = run_test(programs, test, LONGEST_TEST, REACHED=reached.name)
         return {"code": code, "seconds": seconds, "reaches": sorted(set(reached.read().splitlines())) if code == 0 else []}
 
 
-def try_function(program, mutants, state, budget):
+def try_function(programs, mutants, state, budget):
     """Tries the mutants of one function: first the tests that caught another one, then those that are near and cheap."""
     tests = {name: test["seconds"] for name, test in state["tests"].items() if mutants[0].function in test["reaches"]}
-    path = mutants[0].file.removesuffix(".rs").split("/")[1:]
+    path = re.sub(r"^crates/(\w+)/src|^src", lambda it: it[1] or "mulstringfuzz", mutants[0].file[:-3]).split("/")
     catches = collections.Counter()
 
     def rank(test):
@@ -215,7 +220,7 @@ def try_function(program, mutants, state, budget):
         return tests[test] / 6**nearness / (1 + 20 * catches[test])
 
     def exit_code(test, number):
-        return run_test(program, test, 0.8 + 4 * tests[test], MUTANT=str(number))[0]
+        return run_test(programs, test, 0.8 + 4 * tests[test], MUTANT=str(number))[0]
 
     for mutant in mutants:
         passed = state["passed"].setdefault(mutant.key, [])
@@ -241,12 +246,11 @@ def try_all(mutants, state, options):
     def still_open():
         return [it for it in mutants if it.body and state["verdicts"].get(it.key, "missed") == "missed"]
 
-    program = shutil.copy(build(still_open(), state["verdicts"]), WORK / "tests")
-    names = re.findall(r"^(.*): test$", subprocess.check_output([program, "--list"], text=True), re.M)
-    # A module uses only those above it, so the tests of the first ones reach no mutant.
-    order = re.findall(r"^(?:pub )?mod (\w+)", (COPY / "src/lib.rs").read_text(), re.M)
-    above = order[: min(order.index(module.split("/")[0]) for module in options.modules)]
-    names = [name for name in names if name.split("::")[0] not in above]
+    programs = build(still_open(), state["verdicts"])
+    names = []
+    for crate, program in programs.items():
+        listed = re.findall(r"^(.*): test$", subprocess.check_output([program, "--list"], text=True), re.M)
+        names += [f"{crate}::{it}" for it in listed if crate != "integration" or it.split("::")[0] in INTEGRATION_TESTS]
     # A test that failed may have been mended since.
     state["tests"] = {name: test for name, test in state["tests"].items() if name in names and test["code"] <= 0}
     new = [name for name in names if name not in state["tests"]]
@@ -254,11 +258,11 @@ def try_all(mutants, state, options):
     for mutant in still_open():
         functions[mutant.function].append(mutant)
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        state["tests"].update(zip(new, pool.map(lambda name: survey(program, name), new)))
+        state["tests"].update(zip(new, pool.map(lambda name: survey(programs, name), new)))
         for name in new:
             if code := state["tests"][name]["code"]:
                 print(f"not used, because it {'is slow' if code == -signal.SIGXCPU else 'fails'}: {name}", flush=True)
-        list(pool.map(lambda own: try_function(program, own, state, options.seconds), functions.values()))
+        list(pool.map(lambda own: try_function(programs, own, state, options.seconds), functions.values()))
 
 
 def report(mutants, verdicts, modules):
@@ -267,7 +271,7 @@ def report(mutants, verdicts, modules):
     of_kind = {kind: [it.name for it in mutants if verdicts.get(it.key, "untried") == kind] for kind in kinds}
     print("| module |", " | ".join(kinds), "|\n| --- |" + " ---: |" * len(kinds))
     for module in sorted(modules):
-        counts = [sum(name.startswith((f"src/{module}/", f"src/{module}.rs")) for name in names) for names in of_kind.values()]
+        counts = [sum(name.startswith((f"{source(module)}/", f"{source(module)}.rs")) for name in names) for names in of_kind.values()]
         print(f"| `{module}` |", " | ".join(map(str, counts)), "|")
     for kind, names in of_kind.items():
         (WORK / f"{kind}.txt").write_text("".join(name + "\n" for name in names))
@@ -276,7 +280,7 @@ def report(mutants, verdicts, modules):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("modules", nargs="*", default=MODULES, help=f"folders of src/ (default: {' '.join(MODULES)})")
+    parser.add_argument("modules", nargs="*", default=MODULES, help=f"modules (default: {' '.join(MODULES)})")
     parser.add_argument("--seconds", type=float, default=5, help="start no test on a mutant after this CPU time (default: 5)")
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="tests at once (default: all cores)")
     parser.add_argument("--fresh", action="store_true", help="forget earlier calls; needed after changing code or a test")

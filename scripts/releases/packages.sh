@@ -28,12 +28,21 @@ at_most() {
     [ "$bytes" -le $(($1 * 1000000)) ] || fail "that is over $1 MB"
 }
 
-# Both packages are built from the files of the packaged crate, so that they share the build.
-unpack_crate() {
-    local crate=$CARGO_TARGET_DIR/package/${source##*/}.crate
-    cargo package --locked --allow-dirty --no-verify --package mulstringfuzz
-    at_most 3 "$crate"
-    tar -xzf "$crate" -C "$scratch"
+# Both packages are built from the files of the packaged crates, so that they share the build.
+unpack_crates() {
+    local crate name
+    cargo package --locked --allow-dirty --no-verify
+    for crate in "$CARGO_TARGET_DIR"/package/*.crate; do
+        at_most 3 "$crate"
+        tar -xzf "$crate" -C "$scratch"
+    done
+
+    # A packaged crate names the others by their version, as if they were published.
+    echo '[patch.crates-io]' >>"$source/Cargo.toml"
+    for name in msf-support msf-smt msf-solvers; do
+        echo "$name.path = \"../$name-$version\"" >>"$source/Cargo.toml"
+    done
+    (cd "$source" && cargo update --quiet --workspace)
 }
 
 # Each of these installs into $home.
@@ -64,7 +73,7 @@ confirm_a_defect() (
     grep -F ': 1 confirmed' triage/triage.md || fail "it confirms no defect"
 )
 
-unpack_crate
+unpack_crates
 for package in "$@"; do
     home=$scratch/$package
     case $package in

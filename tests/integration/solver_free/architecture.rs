@@ -5,29 +5,30 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// All Rust files below `folder` but those of unit tests, sorted.
-fn rust_files(folder: &Path) -> Vec<PathBuf> {
+/// The crates below the root. Here they count as its first folders.
+const CRATES: [&str; 3] = ["support", "smt", "solvers"];
+
+/// The Rust files of all crates whose [`relative`] paths begin so, without those of unit tests.
+fn rust_files(beginning: &str) -> Vec<PathBuf> {
     let is_test =
         |path: &Path| relative(&path.with_extension("")).split('/').any(|step| step == "tests");
-    all_rust_files(folder).into_iter().filter(|path| !is_test(path)).collect()
+    let folders = CRATES.into_iter().chain([""]).map(source);
+    folders
+        .flat_map(|folder| walkdir::WalkDir::new(folder).sort_by_file_name())
+        .map(|entry| entry.expect("a readable source folder").into_path())
+        .filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
+        .filter(|path| relative(path).starts_with(beginning) && !is_test(path))
+        .collect()
 }
 
-/// All Rust files below `folder`, sorted.
-fn all_rust_files(folder: &Path) -> Vec<PathBuf> {
-    let mut found = Vec::new();
-    let mut folders = vec![folder.to_path_buf()];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).expect("a readable source folder") {
-            let path = entry.expect("a readable entry").path();
-            if path.is_dir() {
-                folders.push(path);
-            } else if path.extension().is_some_and(|extension| extension == "rs") {
-                found.push(path);
-            }
-        }
+/// The file or folder with this [`relative`] path.
+fn source(relative: &str) -> PathBuf {
+    let (first, rest) = relative.split_once('/').unwrap_or((relative, ""));
+    if CRATES.contains(&first) {
+        root().join("crates").join(first).join("src").join(rest)
+    } else {
+        root().join("src").join(relative)
     }
-    found.sort();
-    found
 }
 
 fn root() -> PathBuf {
@@ -41,9 +42,10 @@ fn code(path: &Path) -> String {
     text.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n")
 }
 
-/// The path of a file below `src`.
+/// The path of a file without `crates` and `src`, such as `smt/text.rs` or `defects/store.rs`.
 fn relative(path: &Path) -> String {
-    path.strip_prefix(root().join("src")).expect("a file below src").display().to_string()
+    let path = path.strip_prefix(root()).expect("a file of the project").display().to_string();
+    path.trim_start_matches("crates/").replacen("src/", "", 1)
 }
 
 /// The module that a file is, as the names after `crate`.
@@ -54,7 +56,7 @@ fn module(path: &Path) -> Vec<String> {
 
 /// The modules that a file declares, in its order.
 fn declared(file: &str) -> Vec<String> {
-    let text = fs::read_to_string(root().join("src").join(file)).expect("a module's file");
+    let text = fs::read_to_string(source(file)).expect("a module's file");
     let lines =
         text.lines().map(|line| line.trim_start_matches("pub ").trim_start_matches("pub(crate) "));
     lines
@@ -100,7 +102,7 @@ fn used(file: &Path) -> Vec<Vec<String>> {
             let mut whole = module(file);
             for name in path {
                 match name.as_str() {
-                    "crate" => whole.clear(),
+                    "crate" => whole.truncate(usize::from(file.starts_with(root().join("crates")))),
                     "super" => drop(whole.pop()),
                     "self" => {}
                     _ => whole.push(name),
@@ -120,16 +122,13 @@ fn uses_from_below(parent: &[&str], file: &str) -> Vec<String> {
     let is_within = |path: &[String]| path.len() > parent.len() && path[..parent.len()] == *parent;
     let place = |path: &[String]| order.iter().position(|name| *name == path[parent.len()]);
     let mut wrong = Vec::new();
-    for path in rust_files(&root().join("src")) {
+    for path in rust_files("") {
         let own = module(&path);
         let Some(own) = is_within(&own).then(|| place(&own)).flatten() else { continue };
         // An item of the parent may come from any of its modules.
         let is_below =
             |used: &&Vec<String>| is_within(used) && place(used).is_none_or(|used| used > own);
-        // Another test has the rule for `compat`, which also uses the released paths.
-        let is_allowed =
-            |used: &&Vec<String>| used[0] == "compat" || relative(&path).starts_with("compat");
-        for used in used(&path).iter().filter(is_below).filter(|used| !is_allowed(used)) {
+        for used in used(&path).iter().filter(is_below) {
             wrong.push(format!("{} uses {}", relative(&path), used.join("::")));
         }
     }
@@ -151,94 +150,18 @@ fn there_are_at_most_nine_folders_and_each_uses_only_those_above_it() {
 
 #[test]
 fn within_a_folder_a_module_uses_only_those_above_it() {
-    for folder in ["smt", "solvers", "defects", "fuzzing", "commands", "fuzzing/run"] {
+    for name in ["smt", "solvers"] {
+        assert_eq!(uses_from_below(&[name], &format!("{name}/lib.rs")), Vec::<String>::new());
+    }
+    for folder in ["defects", "fuzzing", "commands", "fuzzing/run"] {
         let parent: Vec<&str> = folder.split('/').collect();
         assert_eq!(uses_from_below(&parent, &format!("{folder}.rs")), Vec::<String>::new());
     }
 }
 
-/// The only files beside the library's root that may use `compat`. Each reads folders that a
-/// release may have written.
-const READERS_OF_OLD_FOLDERS: [(&str, &str); 6] = [
-    (
-        "commands/cmd/experiment.rs",
-        "experiments with plants, which had no plan, and built-in ones that have changed",
-    ),
-    ("commands/job/fuzz/start.rs", "resumes and replays runs of formats 1 and 2"),
-    ("defects/store/import.rs", "candidates that a release kept as folders"),
-    ("fuzzing/record/beginning.rs", "screening.toml"),
-    (
-        "fuzzing/record/recorder.rs",
-        "the folders of candidates, for the released methods that return them",
-    ),
-    (
-        "report/study/run.rs",
-        "a run's configuration, which a released field offers as the released type",
-    ),
-];
-
-#[test]
-fn only_the_root_and_the_readers_of_old_folders_use_compat() {
-    // The root exports the released paths, so `crate::config::Config` would lead there too.
-    let folders = declared("lib.rs");
-    let leads_to_compat =
-        |path: &Vec<String>| path.first().is_some_and(|it| it == "compat" || !folders.contains(it));
-    let files = rust_files(&root().join("src"))
-        .into_iter()
-        .filter(|file| used(file).iter().any(leads_to_compat));
-    let users: Vec<String> =
-        files.map(|file| relative(&file)).filter(|file| !file.starts_with("compat")).collect();
-    assert_eq!(users, READERS_OF_OLD_FOLDERS.map(|(file, _)| file));
-}
-
-/// The name of the type to which a line adds methods, if it begins such a block.
-fn extended_type(line: &str) -> Option<&str> {
-    let rest = line.strip_prefix("impl").filter(|rest| !rest.contains(" for "))?;
-    let (_generics, extended) = rest.split_once(' ')?;
-    extended.split(['<', ' ']).next()
-}
-
-/// No import shows the call of a method, and only the compiler knows the type of its receiver. So
-/// `src/lib.rs` lets the compiler refuse such calls, and this test checks that it knows them all.
-#[test]
-fn the_engine_cannot_call_a_method_that_compat_adds_to_its_types() {
-    assert!(code(&root().join("src/lib.rs")).contains("#![cfg_attr(test, deny(deprecated))]"));
-
-    let mut blocks = 0;
-    for file in rust_files(&root().join("src/compat")) {
-        let code = code(&file);
-        let imports = used(&file);
-        let words: Vec<&str> = code.split(|c: char| !c.is_alphanumeric()).collect();
-        let is_released = |name: &str| {
-            let is_here = words.windows(2).any(|it| it == ["struct", name] || it == ["enum", name]);
-            is_here
-                || imports.iter().any(|path| path[0] == "compat" && path[path.len() - 1] == name)
-        };
-
-        for (above, line) in code.lines().zip(code.lines().skip(1)) {
-            if extended_type(line).is_some_and(|name| !is_released(name)) {
-                let attribute = "#[cfg_attr(test, deprecated";
-                assert!(
-                    above.starts_with(attribute),
-                    "{}: {line} needs {attribute}…",
-                    relative(&file)
-                );
-                blocks += 1;
-            }
-        }
-    }
-    assert!(blocks > 15, "only {blocks} blocks were found");
-
-    // The attribute that deprecates has a value, and one that allows has none.
-    let is_exempt = |file: &&PathBuf| code(file).replace("deprecated =", "").contains("deprecated");
-    let files = all_rust_files(&root().join("src"));
-    let exempt: Vec<String> = files.iter().filter(is_exempt).map(|it| relative(it)).collect();
-    assert_eq!(exempt, ["lib.rs"], "no other file may allow such calls");
-}
-
 #[test]
 fn smtlib_stands_alone() {
-    for path in rust_files(&root().join("crates/smt/src/smtlib")) {
+    for path in rust_files("smt/smtlib/") {
         let used = used(&path);
         assert!(
             used.iter().all(|it| it.starts_with(&["smt".into(), "smtlib".into()])),
@@ -251,7 +174,7 @@ fn smtlib_stands_alone() {
 /// Fails if one of `words` occurs in the code of a file outside the places where it is allowed.
 fn only_in(words: &[&str], allowed: &[&str], why: &str) {
     let mut wrong = Vec::new();
-    for path in rust_files(&root().join("src")) {
+    for path in rust_files("") {
         let relative = relative(&path);
         if allowed.iter().any(|place| relative.starts_with(place)) {
             continue;
@@ -310,7 +233,7 @@ fn only_the_console_and_the_verbs_print() {
             "support/stderr.rs",
             "commands/console",
             "commands/cmd/",
-            "main.rs",
+            "commands/program.rs",
             "commands/job/destination.rs",
         ],
         "only console and cmd print",
@@ -327,7 +250,7 @@ fn only_the_console_and_the_verbs_print() {
 /// packing gains nothing.
 #[test]
 fn the_verbs_stay_thin() {
-    let files = rust_files(&root().join("src/commands/cmd"));
+    let files = rust_files("commands/cmd/");
     let text = |path: &PathBuf| fs::read_to_string(path).expect("a readable source file");
     let text: String = files.iter().map(text).collect();
     let size = text.chars().filter(|character| !character.is_whitespace()).count();
@@ -339,7 +262,7 @@ fn the_verbs_stay_thin() {
 
 #[test]
 fn the_search_never_sees_a_path_a_clock_or_a_process() {
-    for path in rust_files(&root().join("src/fuzzing/search")) {
+    for path in rust_files("fuzzing/search/") {
         let code = code(&path);
         for word in
             ["std::path", "PathBuf", "std::fs", "std::time", "Instant", "std::process", "std::env"]
@@ -350,10 +273,9 @@ fn the_search_never_sees_a_path_a_clock_or_a_process() {
 }
 
 /// Where files may be written, and what files they are.
-const WRITERS: [(&str, &str); 13] = [
+const WRITERS: [(&str, &str); 12] = [
     ("support/storage/", "files that are never left half written"),
     ("fuzzing/record/", "the formats of a run"),
-    ("compat/", "the formats of the releases"),
     ("defects/guard/", "the clone and the builds of a bisection"),
     ("report/", "the page and its plots"),
     ("commands/job/", "what a user named a file for, and folders that are copied as a whole"),
@@ -389,7 +311,7 @@ fn results_are_written_by_few() {
         "whoever has a result gives it to record or report",
     );
     for (place, files) in WRITERS {
-        let path = root().join("src").join(place);
+        let path = source(place);
         assert!(path.exists(), "{place} ({files}) is gone, and needs no permission to write");
     }
 }
@@ -409,7 +331,7 @@ fn paths_named_in(map: &str) -> usize {
     for word in text.split('`').skip(1).step_by(2) {
         let looks_like_a_path = word.contains('/')
             && !word.contains([' ', '<', '*', '$', '('])
-            && ["src/", "tests/", "scripts/", "gcov-tools/", "benches/", "fuzz/", "docs/", ".ci/"]
+            && ["src/", "crates/", "tests/", "scripts/", "gcov-tools/", "benches/", "fuzz/", "docs/", ".ci/"]
                 .iter()
                 .any(|start| word.starts_with(start));
         if looks_like_a_path {
@@ -422,12 +344,12 @@ fn paths_named_in(map: &str) -> usize {
 
 #[test]
 fn main_stays_short_and_every_file_says_what_it_is() {
-    let main = fs::read_to_string(root().join("src/main.rs")).expect("src/main.rs");
+    let main = fs::read_to_string(source("commands/program.rs")).expect("the program's main");
     assert!(
         main.lines().count() <= 60,
-        "main.rs parses, dispatches, and maps errors to exit codes"
+        "program.rs parses, dispatches, and maps errors to exit codes"
     );
-    for path in rust_files(&root().join("src")) {
+    for path in rust_files("") {
         let text = fs::read_to_string(&path).expect("a readable source file");
         assert!(
             text.starts_with("//!"),
@@ -445,7 +367,7 @@ fn every_function_on_the_way_of_one_script_is_in_its_file() {
     let way = way.split("\n## ").next().unwrap_or_default();
     let (mut file, mut found) = (String::new(), 0);
     for word in way.split('`').skip(1).step_by(2) {
-        if word.starts_with("src/") {
+        if word.starts_with("src/") || word.starts_with("crates/") {
             file = fs::read_to_string(root().join(word))
                 .unwrap_or_else(|_| panic!("{word} is no file"));
         } else if let Some(name) = word.strip_suffix("()") {
