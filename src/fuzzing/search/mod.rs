@@ -18,5 +18,6 @@ pub(crate) mod templates;
 mod variant;
 
 pub(crate) use objectives::dominates;
-pub(crate) use objectives::{Measured, Objectives};
+pub use objectives::Measured;
+pub(crate) use objectives::Objectives;
 pub(crate) use variant::Variant;

@@ -28,5 +28,6 @@ pub(crate) use generation::GenerationRow;
 pub(crate) use lcov::tracefile;
 pub(crate) use population::PopulationRow;
 pub(crate) use result::ResultRow;
-pub(crate) use summary::{Aftermath, Summary};
+pub(crate) use summary::Aftermath;
+pub use summary::Summary;
 pub(crate) use suspect::SuspectRow;
