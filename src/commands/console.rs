@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 use parking_lot::Mutex;
 
 use crate::fuzzing::record::format::GenerationRow;
-use crate::fuzzing::run::{Doing, Monitor, Progress, Usage};
+use crate::fuzzing::run::{Monitor, Progress, Usage};
 pub(crate) use hunting::HuntStatus;
 use msf_solvers::evaluate::evaluation::Evaluated;
 use msf_support::stderr::{say, tells_progress};
@@ -176,9 +176,9 @@ impl Console {
 }
 
 impl Monitor for Console {
-    fn job(&self, job: usize, doing: Doing) {
+    fn job(&self, job: usize, is_evaluating: bool) {
         if let Some(evaluating) = self.standing.lock().evaluating.get_mut(job) {
-            *evaluating = doing != Doing::Waiting;
+            *evaluating = is_evaluating;
         }
     }
 

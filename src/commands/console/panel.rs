@@ -132,9 +132,7 @@ fn grouped(count: u64) -> String {
 fn newest(shown: &Shown) -> String {
     match &shown.newest {
         Some((ago, assertion)) => format!("{} ago: {assertion}", seconds(*ago)),
-        None if shown.progress.defects + shown.progress.distinct.unwrap_or(0) > 0 => {
-            "before this run was resumed".to_owned()
-        }
+        None if shown.progress.defects > 0 => "before this run was resumed".to_owned(),
         None => "none yet".to_owned(),
     }
 }
@@ -142,7 +140,7 @@ fn newest(shown: &Shown) -> String {
 fn candidates(progress: &Progress, last_find: Option<Duration>) -> Vec<String> {
     let all = progress.defects + progress.candidates + progress.refuted;
     let mut fates = vec![tallied(all, "candidate")];
-    if progress.distinct.is_some() {
+    if progress.learns {
         fates.push(format!("{} known", grouped(progress.explained)));
     }
     fates.push(format!("{} refuted", grouped(progress.refuted)));
@@ -226,7 +224,7 @@ mod tests {
         let assertion = "(assert (= (str.substr a 0 b) (str.replace (str.++ a a) \"a\" \
                          (int.to.str (str.len a)))))";
         Shown {
-            progress: Progress { distinct: Some(2), explained: 3, ..shown().progress },
+            progress: Progress { learns: true, explained: 3, ..shown().progress },
             age: Duration::from_secs(3),
             growth: Some((12, 10)),
             last_find: Some(Duration::from_secs(21)),
@@ -292,7 +290,7 @@ mod tests {
             generations: Some(999_999),
             evaluations: 12_345_678,
             defects: 12_345,
-            distinct: Some(23_456),
+            learns: true,
             candidates: 123_456,
             explained: 123_456,
             refuted: 123_456,
@@ -339,8 +337,8 @@ mod tests {
 
     #[test]
     fn a_defect_that_was_found_before_a_resume_is_not_denied() {
-        let newest = |distinct| {
-            let progress = Progress { distinct: Some(distinct), defects: 0, ..shown().progress };
+        let newest = |defects| {
+            let progress = Progress { learns: true, defects, ..shown().progress };
             panel(&Shown { progress, ..shown() }, NARROW)[5].clone()
         };
         assert_eq!(newest(0), "newest      none yet");

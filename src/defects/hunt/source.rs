@@ -201,7 +201,6 @@ impl<'a> Storm<'a> {
     }
 
     /// The same, with first assignments from somebody.
-    #[must_use]
     pub(crate) fn with_first(self, first: &'a dyn FirstAssignment) -> Self {
         Storm { first: Some(first), ..self }
     }

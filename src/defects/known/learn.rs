@@ -129,26 +129,21 @@ fn in_logic_of(core: &Script, fragment: &Fragment) -> Fragment {
 }
 
 /// Learns the pattern of a reduced core, which gets this name. Every question is one script for
-/// `is_slow`. If it is only to explain `others`, what occurs in none of them is not tried.
+/// `is_slow`.
 ///
 /// # Errors
 /// Those of `is_slow`.
 pub(crate) fn learn(
     core: &Script,
     name: &str,
-    (fragment, others): (&Fragment, Option<&[&Script]>),
+    fragment: &Fragment,
     rng: &mut FuzzRng,
     is_slow: IsSlow<'_>,
 ) -> Result<Lesson, OracleError> {
     let fragment = in_logic_of(core, fragment).admitting(core);
     let mut lesson = Lesson::default();
     let mut tried: Vec<String> = Vec::new();
-    // What is needed, but explains nothing: nor does what holds it.
-    let mut useless: Vec<TermId> = Vec::new();
     for term in applications(core).into_iter().take(MOST_APPLICATIONS) {
-        if useless.iter().any(|&inner| core.terms.contains(term, inner)) {
-            continue;
-        }
         let mut study = Study {
             core: core.clone(),
             root: term,
@@ -159,18 +154,8 @@ pub(crate) fn learn(
         if !study.is_needed()? {
             continue;
         }
-        if others
-            .is_some_and(|others| !others.iter().any(|script| has_operator_of(script, core, term)))
-        {
-            useless.push(term);
-            continue;
-        }
         let pattern = study.generalised(Symbol::new(name))?;
         let text = pattern.to_string();
-        if others.is_some_and(|others| !others.iter().any(|script| pattern.occurs(script))) {
-            useless.push(term);
-            continue;
-        }
         if tried.contains(&text) {
             continue;
         }
@@ -179,7 +164,7 @@ pub(crate) fn learn(
             return Ok(lesson);
         }
     }
-    assertions::learn(core, Symbol::new(name), &fragment, others, rng, is_slow, &mut lesson)?;
+    assertions::learn(core, Symbol::new(name), &fragment, rng, is_slow, &mut lesson)?;
     Ok(lesson)
 }
 
@@ -215,12 +200,6 @@ fn applications(script: &Script) -> Vec<TermId> {
     let tokens = terms.written_sums(|_| 1);
     found.sort_by_key(|&term| (tokens[term.0 as usize], term));
     found
-}
-
-/// Whether a script has the operator of this application of a core.
-fn has_operator_of(script: &Script, core: &Script, application: TermId) -> bool {
-    let head = core.terms.head(application);
-    (0..script.terms.len() as u32).any(|term| script.terms.head(TermId(term)) == head)
 }
 
 /// Whether no variable occurs in a term, so that a solver can evaluate it.

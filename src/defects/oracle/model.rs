@@ -207,7 +207,6 @@ pub(crate) fn without_own_options(script: &Script) -> Option<Script> {
 /// the script's own stay, but for those that change what it means: other solvers have none of them,
 /// and would be asked something else. A single question stands at the end, so that all that is
 /// asked of the script is about all its assertions.
-#[must_use]
 pub(crate) fn questions_only(script: &Script) -> Script {
     let mut script = script.clone();
     remove_printing(&mut script);

@@ -201,6 +201,11 @@ pub(crate) struct Confirmation<'a> {
     pub verifiers: &'a [&'a dyn Prover],
     /// How much is asked.
     pub settings: ConfirmSettings,
+    pub source: Source,
+    /// CPU time of each run of the seed profile.
+    pub seed_limit: Duration,
+    /// A search would collect the reference's wrong answers, so its scripts need proof of a `sat`.
+    pub is_fuzzed: bool,
     /// Where runs go that need not wait for each other.
     pub pool: &'a rayon::ThreadPool,
 }
@@ -211,13 +216,12 @@ impl Confirmation<'_> {
     pub(crate) fn confirm(
         &self,
         script: &Script,
-        per_script: PerScript,
         known: &[RunRow],
         on_run: &(dyn Fn(&RunRow) + Sync),
         judge: Judge<'_>,
     ) -> Result<Verdict, OracleError> {
         let ledger = Ledger::new(judge, known, on_run);
-        let mut evidence = self.evidence(script, per_script, &ledger)?;
+        let mut evidence = self.evidence(script, &ledger)?;
         if is_beyond_judgement(script) {
             let (Ok(Confirmed { contradictions, .. }) | Err((_, contradictions))) = &mut evidence;
             contradictions.clear();
@@ -234,13 +238,8 @@ impl Confirmation<'_> {
         }
     }
 
-    fn evidence(
-        &self,
-        script: &Script,
-        PerScript { source, seed_limit, is_fuzzed }: PerScript,
-        ledger: &Ledger<'_>,
-    ) -> Result<Evidence, OracleError> {
-        let thresholds = self.settings.thresholds(source);
+    fn evidence(&self, script: &Script, ledger: &Ledger<'_>) -> Result<Evidence, OracleError> {
+        let thresholds = self.settings.thresholds(self.source);
         let claim = match self.reference_runs(script, thresholds.reference_limit(), ledger)? {
             Ok(claim) => claim,
             Err(refusal) => return Ok(Err(refusal)),
@@ -252,7 +251,7 @@ impl Confirmation<'_> {
             limit: self.settings.verify_limit,
         };
         let may_stay_unverified = claim.timed.answer == Answer::Unsat
-            || !is_fuzzed
+            || !self.is_fuzzed
             || self.target.family() == self.reference.family();
         let verification = match verifiers.verify(script, &claim, ledger)? {
             Verified::Yes(verification) => verification,
@@ -275,13 +274,13 @@ impl Confirmation<'_> {
 
         let gives_up = slow.iter().any(|row| symptom(row) == Some(Symptom::GivesUp));
         // Seeds show nothing under a limit that the reference nearly needs itself.
-        let is_too_short =
-            thresholds.is_users() && seed_limit < thresholds.trial_limit(claim.timed.cpu_seconds);
+        let is_too_short = thresholds.is_users()
+            && self.seed_limit < thresholds.trial_limit(claim.timed.cpu_seconds);
         let needs_whole_limit = slow.iter().filter_map(symptom).all(Symptom::needs_whole_limit);
         let seeds = if is_too_short || needs_whole_limit {
             Vec::new()
         } else {
-            self.profile_runs(script, seed_limit, ledger)?
+            self.profile_runs(script, ledger)?
         };
         Ok(Ok(Confirmed {
             target: self.target.name().to_owned(),
@@ -289,7 +288,7 @@ impl Confirmation<'_> {
             failing: if gives_up { Failing::GivesUp } else { Failing::Slow },
             answer: claim.timed.answer.clone(),
             verification,
-            profile: SeedProfile::of(seeds.iter().map(|row| &row.timed), seed_limit),
+            profile: SeedProfile::of(seeds.iter().map(|row| &row.timed), self.seed_limit),
             settings: self.settings,
             runs: Vec::new(),
             contradictions: contradictions(&claim, &seeds),
@@ -364,9 +363,9 @@ impl Confirmation<'_> {
     fn profile_runs(
         &self,
         script: &Script,
-        limit: Duration,
         ledger: &Ledger<'_>,
     ) -> Result<Vec<RunRow>, OracleError> {
+        let limit = self.seed_limit;
         let run = |seed| {
             let question = Question { script, seed: Some(seed), limit, check_model: false };
             ledger.run(Step::Profile(seed), self.target, &question)
@@ -374,16 +373,6 @@ impl Confirmation<'_> {
         let seeds = if self.target.reacts_to_seed() { self.settings.seeds } else { 0 };
         self.pool.install(|| (1..=seeds).into_par_iter().map(run).collect())
     }
-}
-
-/// What a confirmation asks that may differ from script to script.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct PerScript {
-    pub(crate) source: Source,
-    /// CPU time of each run of the seed profile.
-    pub(crate) seed_limit: Duration,
-    /// A search would collect the reference's wrong answers, so its scripts need proof of a `sat`.
-    pub(crate) is_fuzzed: bool,
 }
 
 /// Why a candidate is refused, and the contradictions that showed.

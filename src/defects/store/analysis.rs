@@ -2,7 +2,7 @@
 //! it reads no store, so it can run beside any other step. It reaches solvers only through
 //! [`SolverAccess`], so its tests start no process.
 
-pub(crate) mod cores;
+mod cores;
 mod cures;
 mod diagnosis;
 mod growth;
@@ -28,7 +28,6 @@ use crate::defects::oracle::judge::{Judge, RunLog, Symptom, Thresholds};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::support::Support;
 use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
-use cores::Cores;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::TermId;
@@ -214,29 +213,9 @@ impl<'a> Analysis<'a> {
         Ok(self.judge().run(prover, script, limit)?.timed)
     }
 
-    fn cores<'b>(&'b self, is_over: &'b (dyn Fn() -> bool + Sync)) -> Cores<'b> {
-        Cores { is_over, ..self.unlimited_cores() }
-    }
-
-    fn unlimited_cores(&self) -> Cores<'a> {
-        let reference = self.solvers.any_reference();
-        Cores {
-            target: self.solvers.target(),
-            reference,
-            limit: self.thresholds.limit,
-            check_models: reference.checks_models(),
-            fragment: self.fragment,
-            dialect: self.setting.dialect,
-            pool: self.work.threads,
-            meter: &self.work.meter,
-            is_over: &|| false,
-            interrupt: self.work.interrupt,
-        }
-    }
-
     /// The property of failing as the candidate does, with quick checks of the usual length.
     pub(super) fn careful_property(&self) -> Slow<'a> {
-        let slow = self.unlimited_cores().slow().showing(self.symptom);
+        let slow = self.slow().showing(self.symptom);
         let mut slow = slow.with_log(self.log).with_thresholds(self.thresholds);
         slow.settings.reference_limit = self.reference_limit();
         slow.settings.status = self.fit.stays_unsat.then_some(Answer::Unsat);

@@ -86,7 +86,7 @@ impl Store {
                         let plan = plan(self);
                         for task in self.begin_tasks(examiner, &plan, usize::MAX) {
                             pool.submit(Priority::Urgent, |_| {
-                                task.run(examiner, Some(threads), &|_| {}, halt)
+                                task.run(examiner, Some(threads), halt)
                             });
                         }
                     }

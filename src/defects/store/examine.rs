@@ -111,9 +111,6 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         work: &Work<'_>,
     ) -> Result<Verdict, OracleError>;
 
-    /// How many runs a first confirmation usually has.
-    fn usual_runs(&self) -> Option<u32>;
-
     /// What the report of a confirmation needs beside its runs.
     fn evidence(&self, script: &Script, confirmed: &Confirmed) -> Evidence;
 
@@ -200,8 +197,6 @@ pub(crate) struct Work<'a> {
     pub(super) most_seconds: f64,
     /// For the runs that do not depend on each other.
     pub(super) threads: &'a rayon::ThreadPool,
-    /// Is told how many runs of a confirmation have ended.
-    pub(super) on_runs: &'a (dyn Fn(u32) + Sync),
 }
 
 impl<'a> Work<'a> {
@@ -214,7 +209,6 @@ impl<'a> Work<'a> {
             limit: None,
             most_seconds: f64::INFINITY,
             threads,
-            on_runs: &|_| {},
         }
     }
 

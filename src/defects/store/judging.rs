@@ -95,11 +95,7 @@ impl<'a> Judging<'a, '_> {
     fn judge(&mut self, script: &Script, depth: Depth) -> Result<Judgement, OracleError> {
         let known = self.earlier_runs(script);
         let runs = Mutex::new(known.to_vec());
-        let on_run = |run: &RunRow| {
-            let mut runs = runs.lock();
-            runs.push(run.clone());
-            (self.work.on_runs)(runs.len() as u32);
-        };
+        let on_run = |run: &RunRow| runs.lock().push(run.clone());
 
         let judged = self.run_solvers(script, depth, Runs { known, on_run: &on_run });
         if judged.is_err() {

@@ -66,7 +66,7 @@ impl<'a> Pair<'a> {
         None
     }
 
-    /// The cause's key and the candidate's signature. A library user's examiner gives neither.
+    /// The cause's key and the candidate's signature, if both are known.
     fn signatures(&self) -> Option<(&'a Signature, &'a Signature)> {
         self.key.zip(self.candidate.signature())
     }

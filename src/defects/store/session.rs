@@ -285,10 +285,6 @@ impl Examine for Session {
         self.confirm(script, depth, runs, work)
     }
 
-    fn usual_runs(&self) -> Option<u32> {
-        Some(self.first_limits().usual_runs())
-    }
-
     fn evidence(&self, script: &Script, confirmed: &Confirmed) -> Evidence {
         Evidence::Inputs(Box::new(Inputs {
             for_target: as_read(script, &self.target),

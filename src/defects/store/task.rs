@@ -44,19 +44,17 @@ impl Task {
     }
 
     /// Without `shared` threads, it runs one solver at a time. With them, a reduction also tries
-    /// forms that it may not need. `on_runs` is told how many runs of a confirmation have ended.
+    /// forms that it may not need.
     pub(crate) fn run(
         self,
         examiner: &dyn Examine,
         shared: Option<&rayon::ThreadPool>,
-        on_runs: &(dyn Fn(u32) + Sync),
         interrupt: &Interrupt,
     ) -> Outcome {
         let run = |threads: &rayon::ThreadPool| {
             let mut work = Work {
                 limit: self.entry.found.limit,
                 most_seconds: self.most_seconds,
-                on_runs,
                 ..Work::new(threads, interrupt)
             };
             let result = isolated(|| work.run(self.step, &self.entry, examiner));
@@ -116,7 +114,7 @@ impl Store {
             self.note(id, fact);
         }
         match result {
-            // A library user's examiner may give a step up by itself. It must not begin again.
+            // A step that was given up without an interrupt must not begin again.
             Ok(Err(error)) if error.is_interrupt() && !is_stopped => {}
             Ok(result) => result?,
             Err(panic) => self.note(id, Fact::Dismissed(Dismissal::Internal(panic))),

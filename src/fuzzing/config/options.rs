@@ -149,7 +149,6 @@ impl RunOptions {
     }
 
     /// These options, and where they leave a key open, the other's.
-    #[must_use]
     pub(crate) fn or(self, other: Self) -> Self {
         RunOptions {
             target: self.target.or(other.target),

@@ -37,6 +37,7 @@ pub(crate) struct Recorded {
     pub observation: Observation,
     /// How long the trace was.
     pub trace_lines: Option<u64>,
+    pub details: ScreeningDetails,
 }
 
 /// Where a run stopped within a generation.
@@ -231,14 +232,6 @@ impl ObservationLog {
     /// # Errors
     /// [`RecordError::Damaged`] if the record does not hold what was written.
     pub(crate) fn find(&self, fingerprint: u128) -> Result<Option<Recorded>, RecordError> {
-        Ok(self.find_with_details(fingerprint)?.map(|(recorded, _)| recorded))
-    }
-
-    /// The same, with what screening added to it.
-    pub(crate) fn find_with_details(
-        &self,
-        fingerprint: u128,
-    ) -> Result<Option<(Recorded, ScreeningDetails)>, RecordError> {
         let Some((_, place)) = self.evaluations.get(&fingerprint) else { return Ok(None) };
         let bytes = self.file.read_at(place.offset, place.length)?;
         let (head, body, _) =
@@ -257,7 +250,7 @@ impl ObservationLog {
             trace: None,
             solver_seconds: head.solver_seconds,
         };
-        Ok(Some((Recorded { observation, trace_lines: head.trace_lines }, details)))
+        Ok(Some(Recorded { observation, trace_lines: head.trace_lines, details }))
     }
 
     /// The recorded similarity of two scripts.

@@ -39,5 +39,5 @@ pub(crate) use reader::{
 pub(crate) use recorder::{OBSERVATION_LOG, Recorder};
 pub(crate) use result_set::ResultSet;
 pub(crate) use scripts::ScriptLog;
-pub(crate) use suspects::{path_of as suspect_path, read_suspects};
+pub(crate) use suspects::{read_suspects, suspect_path};
 pub(crate) use traces::TraceStore;

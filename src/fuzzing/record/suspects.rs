@@ -49,7 +49,7 @@ impl SuspectStore {
             read_suspects(&self.root)?.into_iter().filter(|row| !is_kept(row)).collect();
         // Scripts first: a row without its script would be worse than the other way round.
         for row in &forgotten {
-            let path = path_of(&self.root, row.id);
+            let path = suspect_path(&self.root, row.id);
             match fs::remove_file(&path) {
                 Err(source) if source.kind() != std::io::ErrorKind::NotFound => {
                     return Err(RecordError::Write { path, source });
@@ -75,7 +75,7 @@ impl SuspectStore {
 
     /// Adds a suspect that is wanted.
     pub(super) fn add(&mut self, row: &SuspectRow, script: &str) -> Result<(), RecordError> {
-        write_atomically(&path_of(&self.root, row.id), script.as_bytes())?;
+        write_atomically(&suspect_path(&self.root, row.id), script.as_bytes())?;
         self.table.append(row)?;
         self.classes.entry(row.suspicion).or_default().insert(row.class.clone());
         Ok(())
@@ -83,7 +83,7 @@ impl SuspectStore {
 }
 
 /// Where a suspect's script is, in the target's dialect.
-pub(crate) fn path_of(root: &Path, id: u32) -> PathBuf {
+pub(crate) fn suspect_path(root: &Path, id: u32) -> PathBuf {
     root.join(names::SUSPECTS).join(format!("{id:06}.smt2"))
 }
 
@@ -120,7 +120,7 @@ mod tests {
             !again.wants(Suspicion::Contradiction, "a")
                 && again.wants(Suspicion::Contradiction, "b")
         );
-        assert_eq!(fs::read_to_string(path_of(folder.path(), 7)).unwrap(), "(check-sat)\n");
+        assert_eq!(fs::read_to_string(suspect_path(folder.path(), 7)).unwrap(), "(check-sat)\n");
     }
 
     #[test]
@@ -131,7 +131,9 @@ mod tests {
         store.add(&row(9, 1, "b"), "9").unwrap();
         store.keep_until(Some(0)).unwrap();
         assert_eq!(read_suspects(folder.path()).unwrap(), [row(1, 0, "a")]);
-        assert!(store.wants(Suspicion::Contradiction, "b") && !path_of(folder.path(), 9).exists());
+        assert!(
+            store.wants(Suspicion::Contradiction, "b") && !suspect_path(folder.path(), 9).exists()
+        );
         store.keep_until(None).unwrap();
         assert_eq!(read_suspects(folder.path()).unwrap(), []);
     }

@@ -43,10 +43,10 @@ impl<'a> FuzzRun<'a> {
         let mut unknown = Vec::new();
         for bred in scripts {
             match self.look_up(bred)? {
-                Some((recorded, details)) => {
+                Some(Recorded { observation, trace_lines, details }) => {
                     let limit = self.setup.config.limit;
-                    let evaluated = Evaluated::new(Arc::clone(bred), recorded.observation, limit);
-                    self.note(&mut batch, evaluated, details, recorded.trace_lines, "")?;
+                    let evaluated = Evaluated::new(Arc::clone(bred), observation, limit);
+                    self.note(&mut batch, evaluated, details, trace_lines, "")?;
                 }
                 None => unknown.push(Arc::clone(bred)),
             }
@@ -61,13 +61,10 @@ impl<'a> FuzzRun<'a> {
     }
 
     /// The recorded evaluation of a script, with its trace if it is at hand.
-    fn look_up(
-        &self,
-        bred: &BredScript,
-    ) -> Result<Option<(Recorded, ScreeningDetails)>, RecordError> {
+    fn look_up(&self, bred: &BredScript) -> Result<Option<Recorded>, RecordError> {
         match self.setup.source {
             Source::Replay(log) => {
-                let found = log.find_with_details(bred.fingerprint)?;
+                let found = log.find(bred.fingerprint)?;
                 let may_lack = log.stopped_within().is_some_and(|stopped| {
                     stopped.generation == bred.generation && !stopped.evaluated.contains(&bred.id.0)
                 });
@@ -78,8 +75,8 @@ impl<'a> FuzzRun<'a> {
                 Ok(found.filter(|_| !may_lack))
             }
             Source::Solvers { .. } => {
-                let mut found = self.recorder.log().find_with_details(bred.fingerprint)?;
-                if let Some((recorded, _)) = &mut found
+                let mut found = self.recorder.log().find(bred.fingerprint)?;
+                if let Some(recorded) = &mut found
                     && let Some(lines) = recorded.trace_lines
                 {
                     recorded.observation.trace =

@@ -169,7 +169,6 @@ impl<'a> FuzzRun<'a> {
     }
 
     fn submit_step(&self, task: Task, jobs: &Jobs<'_, 'a>) {
-        let monitor = self.setup.monitor;
         let examiner = jobs.examiner.solvers;
         let halt = jobs.halt.clone();
         // While the search stands still, a step may use the jobs that the others leave.
@@ -179,8 +178,7 @@ impl<'a> FuzzRun<'a> {
         self.tell_step(task.step, number, None);
 
         jobs.pool.submit(Priority::Urgent, move |_| {
-            let on_runs = |runs| monitor.confirmation_run(runs, examiner.usual_runs());
-            Finished::Step(task.run(examiner, threads, &on_runs, &halt), number)
+            Finished::Step(task.run(examiner, threads, &halt), number)
         });
     }
 

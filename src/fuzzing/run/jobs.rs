@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use super::error::FuzzRunError;
-use super::monitor::{Doing, Monitor};
+use super::monitor::Monitor;
 use super::setup::{Among, Examiner, Setup, Source};
 use crate::defects::growth::Screening;
 use crate::defects::oracle::{OracleError, no_thread};
@@ -158,9 +158,9 @@ impl<'a> Jobs<'_, 'a> {
         let halt = self.search_halt.clone();
 
         self.pool.submit(Priority::Ordinary, move |job| {
-            monitor.job(job, Doing::Evaluating(id));
+            monitor.job(job, true);
             let evaluation = isolated(|| work(&halt)).transpose();
-            monitor.job(job, Doing::Waiting);
+            monitor.job(job, false);
 
             evaluation.map_or(Finished::Run, |it| Finished::Evaluation(id.0, Box::new(it)))
         });

@@ -4,16 +4,7 @@ use std::time::Duration;
 
 use super::usage::Usage;
 use crate::fuzzing::record::format::GenerationRow;
-use msf_solvers::evaluate::evaluation::{Evaluated, ScriptId};
-
-/// What one job does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Doing {
-    /// It evaluates nothing.
-    Waiting,
-    /// It evaluates this script.
-    Evaluating(ScriptId),
-}
+use msf_solvers::evaluate::evaluation::Evaluated;
 
 /// Where a run stands.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -24,8 +15,8 @@ pub(crate) struct Progress {
     pub evaluations: u64,
     /// Confirmed defects so far, one for each cause.
     pub defects: u64,
-    /// The same number; none of a run that does not learn.
-    pub distinct: Option<u64>,
+    /// Whether the run learns the causes of its candidates.
+    pub learns: bool,
     /// Candidates so far that are not refuted, without those defects.
     pub candidates: u64,
     /// Those candidates whose cause is known.
@@ -59,16 +50,14 @@ pub(crate) struct Progress {
 
 /// Watches. All methods return quickly; they are called from several threads.
 pub(crate) trait Monitor: Sync {
-    /// A job begins or ends something.
-    fn job(&self, job: usize, doing: Doing);
+    /// A job begins or ends an evaluation.
+    fn job(&self, job: usize, is_evaluating: bool);
     /// An evaluation has ended.
     fn evaluated(&self, evaluated: &Evaluated, progress: &Progress);
     /// A generation is over.
     fn generation(&self, row: &GenerationRow, progress: &Progress);
     /// A confirmation begins (`None`) or has come to a verdict.
     fn confirmation(&self, number: u32, verdict: Option<&str>);
-    /// So many runs of the confirmation have ended, of so many if that is known.
-    fn confirmation_run(&self, _ended: u32, _of: Option<u32>) {}
     /// Something is to be learned of a candidate (`None`), or came out; an empty result is not
     /// worth a line.
     fn learning(&self, _number: u32, _result: Option<&str>) {}

@@ -21,7 +21,7 @@ impl FuzzRun<'_> {
             candidates,
             explained,
             refuted,
-            distinct: self.setup.config.learn.then_some(defects),
+            learns: self.setup.config.learn,
             lines: (!self.setup.lines.line_of_slot.is_empty())
                 .then(|| self.state.archive.covered_lines() as u64),
             front: self.state.population.iter().filter(|member| member.rank == 0).count() as u64,

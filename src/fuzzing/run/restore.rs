@@ -179,12 +179,12 @@ fn recorded(
     setup: &Setup<'_>,
     recorder: &Recorder,
 ) -> Result<Option<Known>, FuzzRunError> {
-    let Some((found, details)) = recorder.log().find_with_details(bred.fingerprint)? else {
+    let Some(found) = recorder.log().find(bred.fingerprint)? else {
         return Ok(None);
     };
 
     let evaluated = Evaluated::new(bred, found.observation, setup.config.limit);
-    Ok(Some(Known::new(evaluated, found.trace_lines, details.behaviour)))
+    Ok(Some(Known::new(evaluated, found.trace_lines, found.details.behaviour)))
 }
 
 /// The state with what follows from the recorded generations: schedule, seeds, blocks and corpus.
@@ -230,7 +230,7 @@ fn recorded_blocks(row: &EvaluationRow, recorder: &Recorder) -> Result<Vec<u32>,
     let Ok(fingerprint) = u128::from_str_radix(&row.fingerprint, 16) else { return Ok(Vec::new()) };
     Ok(recorder
         .log()
-        .find_with_details(fingerprint)?
-        .map(|(_, details)| details.behaviour.blocks)
+        .find(fingerprint)?
+        .map(|found| found.details.behaviour.blocks)
         .unwrap_or_default())
 }

@@ -131,7 +131,7 @@ impl Nsga2 {
         };
 
         survivors(points, size, |front| match self.0 {
-            Crowded::Traces | Crowded::Coverage => trace_crowding(front, &similarity),
+            Crowded::Traces | Crowded::Coverage => trace_crowding(front, similarity),
             Crowded::Distance => distances(front, points),
             Crowded::Never => vec![0.0; front.len()],
         })
@@ -263,7 +263,7 @@ impl Contest<'_> {
             {
                 failure.get_or_insert(error);
             }
-            trace_crowding(front, &|one: usize, other: usize| {
+            trace_crowding(front, |one, other| {
                 similarities.of(&contenders[one].known, &contenders[other].known)
             })
         });

@@ -7,9 +7,8 @@ use super::state::State;
 use crate::defects::oracle::candidate::{Failing, failing};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
-use crate::fuzzing::search::Objectives;
 use crate::fuzzing::search::hypervolume::hypervolume;
-use crate::fuzzing::search::nsga2::fast_non_dominated_sort;
+use crate::fuzzing::search::nsga2::sort::fronts;
 
 /// The complexity at which the third axis of the hypervolume is zero.
 const REFERENCE_COMPLEXITY: f64 = 1000.0;
@@ -25,27 +24,23 @@ pub(crate) fn hypervolume_of(
     members: impl Iterator<Item = (f64, u64, u64)>,
     limit: Duration,
 ) -> f64 {
-    let points: Vec<Objectives> = members
+    let points: Vec<[f64; 3]> = members
         .map(|(t_score, lines, complexity)| {
             let time = t_score / (2.0 * limit.as_secs_f64());
-            Objectives([
-                time,
-                lines as f64 / LINES_UNIT,
-                1.0 - complexity as f64 / REFERENCE_COMPLEXITY,
-            ])
+            [time, lines as f64 / LINES_UNIT, 1.0 - complexity as f64 / REFERENCE_COMPLEXITY]
         })
         .collect();
-    hypervolume(&points, Objectives([0.0; 3]))
+    hypervolume(&points)
 }
 
 /// Positions of the members that nobody in the population dominates in the paper's three
 /// objectives, whatever the variant searched for.
 pub(super) fn pareto_front(population: &[Member]) -> Vec<usize> {
     let point = |Member { known, coverage_score, .. }: &Member| {
-        Objectives([known.evaluated.t_score, *coverage_score, -(known.evaluated.complexity as f64)])
+        [known.evaluated.t_score, *coverage_score, -(known.evaluated.complexity as f64)]
     };
-    let objectives: Vec<Objectives> = population.iter().map(point).collect();
-    fast_non_dominated_sort(&objectives).into_iter().next().unwrap_or_default()
+    let objectives: Vec<[f64; 3]> = population.iter().map(point).collect();
+    fronts(&objectives).into_iter().next().unwrap_or_default()
 }
 
 /// The mean of a quantity over the population; 0 of nobody.

@@ -1,19 +1,14 @@
 //! The exact hypervolume of a set of points in three dimensions: one number for how far a front has
 //! come.
 
-use super::Objectives;
-
-/// The volume that `points` dominate above `reference`, all objectives maximised. Points that do
-/// not exceed the reference everywhere add nothing. Zero for no points.
+/// The volume that `points` dominate above the origin, all objectives maximised. Points that do
+/// not exceed it everywhere add nothing. Zero for no points.
 ///
 /// Sweeps the third objective downwards: between two heights, the volume is the height times the
 /// area that the points above dominate in the other two. Cubic at worst; fronts are small.
-pub(crate) fn hypervolume(points: &[Objectives], reference: Objectives) -> f64 {
-    let mut above: Vec<[f64; 3]> = points
-        .iter()
-        .map(|point| std::array::from_fn(|axis| point.0[axis] - reference.0[axis]))
-        .filter(|point: &[f64; 3]| point.iter().all(|value| *value > 0.0))
-        .collect();
+pub(crate) fn hypervolume(points: &[[f64; 3]]) -> f64 {
+    let mut above: Vec<[f64; 3]> =
+        points.iter().copied().filter(|point| point.iter().all(|value| *value > 0.0)).collect();
     above.sort_by(|one, other| other[2].total_cmp(&one[2]));
     let mut volume = 0.0;
     for seen in 1..=above.len() {
@@ -46,31 +41,22 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const ORIGIN: Objectives = Objectives([0.0; 3]);
-
     #[test]
     fn one_point_is_a_box() {
-        assert_eq!(hypervolume(&[Objectives([2.0, 3.0, 4.0])], ORIGIN), 24.0);
-        assert_eq!(
-            hypervolume(&[Objectives([2.0, 3.0, -7.0])], Objectives([0.0, 0.0, -10.0])),
-            18.0
-        );
+        assert_eq!(hypervolume(&[[2.0, 3.0, 4.0]]), 24.0);
     }
 
     #[test]
     fn a_hand_worked_front() {
         // Boxes 3x1x1, 1x3x1, 1x1x3 overlap in the unit cube only: 3 * 3 - 2.
-        let points = [[3.0, 1.0, 1.0], [1.0, 3.0, 1.0], [1.0, 1.0, 3.0]].map(Objectives);
-        assert_eq!(hypervolume(&points, ORIGIN), 7.0);
+        let points = [[3.0, 1.0, 1.0], [1.0, 3.0, 1.0], [1.0, 1.0, 3.0]];
+        assert_eq!(hypervolume(&points), 7.0);
     }
 
     #[test]
-    fn points_below_the_reference_add_nothing() {
-        assert_eq!(hypervolume(&[], ORIGIN), 0.0);
-        assert_eq!(
-            hypervolume(&[Objectives([5.0, 0.0, 5.0]), Objectives([5.0, -1.0, 5.0])], ORIGIN),
-            0.0
-        );
+    fn points_below_the_origin_add_nothing() {
+        assert_eq!(hypervolume(&[]), 0.0);
+        assert_eq!(hypervolume(&[[5.0, 0.0, 5.0], [5.0, -1.0, 5.0]]), 0.0);
     }
 
     proptest! {
@@ -82,9 +68,9 @@ mod tests {
                 let corner = [cube % 6, cube / 6 % 6, cube / 36];
                 points.iter().any(|point| (0..3).all(|axis| u32::from(point[axis]) > corner[axis]))
             });
-            let points: Vec<Objectives> =
-                points.iter().map(|point| Objectives(point.map(f64::from))).collect();
-            prop_assert_eq!(hypervolume(&points, ORIGIN), cubes.count() as f64);
+            let points: Vec<[f64; 3]> =
+                points.iter().map(|point| point.map(f64::from)).collect();
+            prop_assert_eq!(hypervolume(&points), cubes.count() as f64);
         }
     }
 }

@@ -17,7 +17,6 @@ pub(crate) mod single_objective;
 pub(crate) mod templates;
 mod variant;
 
-pub(crate) use objectives::dominates;
 pub use objectives::Measured;
-pub(crate) use objectives::Objectives;
+pub(crate) use objectives::dominates;
 pub(crate) use variant::Variant;

@@ -13,17 +13,7 @@ pub struct Measured {
     pub complexity: f64,
 }
 
-/// A point in objective space: runtime, coverage, simplicity. **All three are maximised.**
-#[derive(Clone, Copy, Debug, PartialEq, Default)]
-pub(crate) struct Objectives(pub [f64; 3]);
-
-impl AsRef<[f64]> for Objectives {
-    fn as_ref(&self) -> &[f64] {
-        &self.0
-    }
-}
-
-/// [`Objectives::dominates`] for any number of objectives.
+/// Whether one point is better in some objective and worse in none. **All are maximised.**
 pub(crate) fn dominates<P: AsRef<[f64]>>(one: &P, other: &P) -> bool {
     let pairs = || one.as_ref().iter().zip(other.as_ref());
     pairs().all(|(mine, theirs)| mine >= theirs) && pairs().any(|(mine, theirs)| mine > theirs)
@@ -35,10 +25,10 @@ mod tests {
 
     #[test]
     fn dominance_needs_one_strictly_better_and_none_worse() {
-        let a = Objectives([1.0, 2.0, -3.0]);
+        let a = [1.0, 2.0, -3.0];
         assert!(!dominates(&a, &a));
-        assert!(dominates(&a, &Objectives([1.0, 2.0, -4.0])));
-        assert!(!dominates(&a, &Objectives([0.0, 0.0, -2.0])));
-        assert!(!dominates(&Objectives([0.0, 9.0, -9.0]), &a));
+        assert!(dominates(&a, &[1.0, 2.0, -4.0]));
+        assert!(!dominates(&a, &[0.0, 0.0, -2.0]));
+        assert!(!dominates(&[0.0, 9.0, -9.0], &a));
     }
 }

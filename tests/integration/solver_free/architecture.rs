@@ -331,9 +331,19 @@ fn paths_named_in(map: &str) -> usize {
     for word in text.split('`').skip(1).step_by(2) {
         let looks_like_a_path = word.contains('/')
             && !word.contains([' ', '<', '*', '$', '('])
-            && ["src/", "crates/", "tests/", "scripts/", "gcov-tools/", "benches/", "fuzz/", "docs/", ".ci/"]
-                .iter()
-                .any(|start| word.starts_with(start));
+            && [
+                "src/",
+                "crates/",
+                "tests/",
+                "scripts/",
+                "gcov-tools/",
+                "benches/",
+                "fuzz/",
+                "docs/",
+                ".ci/",
+            ]
+            .iter()
+            .any(|start| word.starts_with(start));
         if looks_like_a_path {
             named += 1;
             assert!(root().join(word).exists(), "{map} names {word}, which does not exist");

@@ -14,7 +14,7 @@ const CHARACTERS: u64 = 0x7E - 0x21;
 
 /// A character that every solver reads alike.
 #[inline]
-pub fn character(rng: &mut FuzzRng) -> u32 {
+pub fn fuzz_character(rng: &mut FuzzRng) -> u32 {
     character_of(rng.next_u64() >> 48)
 }
 
@@ -106,10 +106,10 @@ pub(super) fn string(
     literal
 }
 
-/// A character of the alphabet, or any [`character`] if that is empty.
+/// A character of the alphabet, or any [`fuzz_character`] if that is empty.
 fn letter(alphabet: &[char], rng: &mut FuzzRng) -> u32 {
     match alphabet {
-        [] => character(rng),
+        [] => fuzz_character(rng),
         letters => letters[below(rng, letters.len())].into(),
     }
 }

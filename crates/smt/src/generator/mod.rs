@@ -16,8 +16,7 @@ mod tables;
 #[cfg(feature = "testing")]
 pub use ground::GroundTerms;
 pub use layered::{Layered, PRESETS, Preset};
-pub use literal::character as fuzz_character;
-pub use literal::{text_character, text_characters};
+pub use literal::{fuzz_character, text_character, text_characters};
 pub use parameters::Parameters;
 pub use scope::Scope;
 pub use strings::StringGenerator;

@@ -253,10 +253,10 @@ pub fn variables(script: &Script) -> Vec<(Symbol, Sort)> {
         .collect()
 }
 
-/// A name `varN` that nothing in `script` has, nor `taken` refuses.
-pub fn fresh_name(script: &Script, mut taken: impl FnMut(Symbol) -> bool) -> Symbol {
+/// A name `varN` that nothing in `script` has.
+pub fn fresh_name(script: &Script) -> Symbol {
     let names = taken_names(script);
-    untaken_name(|name| names.contains(&name) || taken(name))
+    untaken_name(|name| names.contains(&name))
 }
 
 /// Declares a variable whose name is not among the `taken` ones, and adds it to them.

@@ -56,5 +56,5 @@ pub use flow::FlowMap;
 pub use functions::{FunctionTable, SourceFunction};
 pub use map::{CoverageMap, SourceFilter};
 pub use rarity::Rarity;
-pub use reward::{Mode, exact_reward, reward};
+pub use reward::{Mode, reward};
 pub use totals::{CoverageTotals, CumulativeCoverage, Share};

@@ -40,13 +40,9 @@ pub enum Mode {
 }
 
 /// The reward of a run with these counts, against the archive as it stands. The sum is exact in 128
-/// bits; the result is its nearest `f64`, at least 0.
+/// bits; the result is its nearest `f64`, at least 0. The sum cannot overflow: 2³² lines × 2⁶⁴
+/// executions × 100 is below 2¹²⁸.
 pub fn reward(counts: &LineCounts, archive: &Archive, mode: Mode) -> f64 {
-    exact_reward(counts, archive, mode) as f64
-}
-
-/// As [`reward`], exactly. Cannot overflow: 2³² lines × 2⁶⁴ executions × 100 is below 2¹²⁸.
-pub fn exact_reward(counts: &LineCounts, archive: &Archive, mode: Mode) -> u128 {
     let mut sum = 0;
     let mut last_new_file = None;
     for (slot, count) in counts.iter() {
@@ -63,7 +59,7 @@ pub fn exact_reward(counts: &LineCounts, archive: &Archive, mode: Mode) -> u128 
             Mode::Printed => printed(count, archive.maximum(slot)),
         };
     }
-    sum
+    sum as f64
 }
 
 fn prose(count: u64, maximum: u64) -> u128 {
@@ -106,9 +102,9 @@ mod tests {
     fn the_first_run_of_all() {
         let run = counts(&[(0, 2), (1, 1), (3, 4)]);
         // Prose: two new files, and 2 + 1 + 4 executions of new lines.
-        assert_eq!(exact_reward(&run, &archive(&[]), Mode::Prose), 2 * 1000 + 100 * 7);
+        assert_eq!(reward(&run, &archive(&[]), Mode::Prose), f64::from(2 * 1000 + 100 * 7));
         // Printed: the two files alone.
-        assert_eq!(exact_reward(&run, &archive(&[]), Mode::Printed), 2 * 1000);
+        assert_eq!(reward(&run, &archive(&[]), Mode::Printed), f64::from(2 * 1000));
     }
 
     #[test]
@@ -117,27 +113,29 @@ mod tests {
         // Line 0 rises from 5 to 8, line 1 does not rise, line 2 is new; file 1 is new.
         let run = counts(&[(0, 8), (1, 9), (2, 3), (3, 2), (4, 1)]);
         assert_eq!(
-            exact_reward(&run, &archive, Mode::Prose),
-            10 * 3 + 1 + 100 * 3 + 1000 + 100 * 2 + 100
+            reward(&run, &archive, Mode::Prose),
+            f64::from(10 * 3 + 1 + 100 * 3 + 1000 + 100 * 2 + 100)
         );
-        assert_eq!(exact_reward(&run, &archive, Mode::Printed), 10 * 8 + 1 + (100 * 3 + 1) + 1000);
+        assert_eq!(
+            reward(&run, &archive, Mode::Printed),
+            f64::from(10 * 8 + 1 + (100 * 3 + 1) + 1000)
+        );
     }
 
     #[test]
     fn nothing_new_counts_the_lines() {
         let archive = archive(&[(0, 5), (3, 5)]);
         for mode in [Mode::Prose, Mode::Printed] {
-            assert_eq!(exact_reward(&counts(&[(0, 5), (3, 1)]), &archive, mode), 2);
-            assert_eq!(exact_reward(&counts(&[]), &archive, mode), 0);
+            assert_eq!(reward(&counts(&[(0, 5), (3, 1)]), &archive, mode), 2.0);
+            assert_eq!(reward(&counts(&[]), &archive, mode), 0.0);
         }
     }
 
     #[test]
     fn huge_counts_do_not_overflow() {
         let run = counts(&[(0, u64::MAX), (1, u64::MAX)]);
-        let exact = exact_reward(&run, &archive(&[]), Mode::Prose);
-        assert_eq!(exact, 1000 + 200 * u128::from(u64::MAX));
-        assert!(reward(&run, &archive(&[]), Mode::Prose).is_finite());
+        let exact = 1000 + 200 * u128::from(u64::MAX);
+        assert_eq!(reward(&run, &archive(&[]), Mode::Prose), exact as f64);
     }
 
     #[test]

@@ -3,7 +3,7 @@
 //! `(str.contains a "a")`, either of which is quick alone.
 
 use super::study::Study;
-use super::{IsSlow, Lesson, has_operator_of};
+use super::{IsSlow, Lesson};
 use crate::defects::known::asserted::conjuncts;
 use crate::defects::known::sample::Sampler;
 use crate::defects::oracle::OracleError;
@@ -26,20 +26,12 @@ pub(super) fn learn(
     core: &Script,
     name: Symbol,
     fragment: &Fragment,
-    others: Option<&[&Script]>,
     rng: &mut FuzzRng,
     is_slow: IsSlow<'_>,
     lesson: &mut Lesson,
 ) -> Result<(), OracleError> {
     let parts = conjuncts(core);
     if !(2..=MOST).contains(&parts.len()) || !is_plain(core) {
-        return Ok(());
-    }
-    // Two assertions at least are needed for what no application explains alone.
-    let is_similar = |script: &&Script| {
-        parts.iter().filter(|&&part| has_operator_of(script, core, part)).count() > 1
-    };
-    if others.is_some_and(|others| !others.iter().any(is_similar)) {
         return Ok(());
     }
     let Some((joined, root)) = joined(core, &parts) else { return Ok(()) };
@@ -52,9 +44,7 @@ pub(super) fn learn(
         return Ok(());
     }
     let pattern = study.generalised_parts(&needed, name)?;
-    if others.is_none_or(|others| others.iter().any(|script| pattern.occurs(script))) {
-        lesson.takes(&pattern, fragment, rng, is_slow)?;
-    }
+    lesson.takes(&pattern, fragment, rng, is_slow)?;
     Ok(())
 }
 

@@ -13,21 +13,10 @@ fn script(assertions: &str) -> Script {
 
 /// What is learned of a core for a target that is slow wherever one of these occurs.
 fn learned(core: &str, slow: &[&str]) -> Lesson {
-    learned_for(core, slow, None).0
-}
-
-/// The same, if it is to explain some of these, and how many scripts the target was asked about.
-fn learned_for(core: &str, slow: &[&str], others: Option<&[&Script]>) -> (Lesson, u32) {
     let slow: Vec<Pattern> = slow.iter().map(|text| pattern(text)).collect();
-    let mut asked = 0;
-    let mut is_slow = |script: &Script| {
-        asked += 1;
-        Ok(slow.iter().any(|each| each.occurs(script)))
-    };
-    let fragment = (&Fragment::standard(), others);
-    let lesson = learn(&script(core), "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow)
-        .expect("no solver");
-    (lesson, asked)
+    let mut is_slow = |script: &Script| Ok(slow.iter().any(|each| each.occurs(script)));
+    learn(&script(core), "known", &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow)
+        .expect("no solver")
 }
 
 fn text(lesson: &Lesson) -> String {
@@ -57,24 +46,6 @@ fn of_two_arguments_of_which_one_is_no_literal_each_may_be_one() {
     ];
     let lesson = learned("(assert (str.prefixof \"a\" (str.++ a \"b\")))", &slow);
     assert!(text(&lesson).ends_with("(str.prefixof \"a\" (str.++ p0 p1)))"), "{}", text(&lesson));
-}
-
-#[test]
-fn what_would_explain_nothing_is_not_tried() {
-    let at = "(define-fun slow ((s String) (n Int)) String (str.at s (! n :not-literal)))";
-    let core = "(assert (= \"a\" (str.at a b)))";
-    let (none, without, with) = (
-        script("(assert (< b 1))"),
-        script("(assert (= \"a\" (str.at a 1)))"),
-        script("(assert (= a (str.at a b)))"),
-    );
-    assert_eq!(learned_for(core, &[at], Some(&[&none])).1, 1, "what it needs is nowhere else");
-    let (lesson, asked) = learned_for(core, &[at], Some(&[&without]));
-    assert!(
-        lesson.pattern.is_none() && lesson.refused.is_empty() && asked < 10,
-        "neither is tried: {asked}"
-    );
-    assert!(learned_for(core, &[at], Some(&[&none, &with])).0.pattern.is_some());
 }
 
 #[test]
@@ -165,7 +136,7 @@ fn a_pattern_that_is_slow_when_it_is_wider_says_so() {
         let core =
             "(set-logic QF_BV)(declare-const a (_ BitVec 9))(assert (= a (bvmul a a)))(check-sat)";
         let core = Script::read(core);
-        let fragment = (&Fragment::standard(), None);
+        let fragment = &Fragment::standard();
         text(
             &learn(&core, "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow)
                 .expect("no solver"),
@@ -194,17 +165,6 @@ fn what_is_slow_together_is_learned_where_nothing_is_slow_alone() {
 }
 
 #[test]
-fn assertions_that_would_explain_nothing_are_not_asked_about() {
-    let core = "(assert (> (str.to_int a) 0))(assert (str.contains a \"a\"))";
-    let other = script("(assert (> b 0))");
-    let (lesson, asked) = learned_for(core, &[BOTH], Some(&[&other]));
-    assert!(lesson.pattern.is_none() && asked < 8, "{asked}");
-    let alike =
-        script("(assert (str.contains a \"a\"))(assert (= b 1))(assert (> (str.to_int a) b))");
-    assert!(learned_for(core, &[BOTH], Some(&[&alike])).0.pattern.is_some());
-}
-
-#[test]
 fn assertions_between_declarations_are_learned_together() {
     let core = "(assert (> (str.to_int a) 0))(declare-const c String)(assert (str.contains a c))";
     let slow = "(define-fun slow ((s String) (t String)) Bool (! (and (> (str.to_int s) 0) \
@@ -220,7 +180,7 @@ fn assertions_between_declarations_are_learned_together() {
         );
         Ok(read.is_ok_and(|script| pattern.occurs(&script)))
     };
-    let fragment = (&Fragment::standard(), None);
+    let fragment = &Fragment::standard();
     let lesson = learn(&script(core), "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow)
         .expect("no solver");
     assert!(
@@ -303,16 +263,8 @@ fn three_assertions_are_learned_together_and_one_is_not() {
         let (slow, mut lesson) = (pattern(slow), Lesson::default());
         let mut is_slow = |script: &Script| Ok(slow.occurs(script));
         let (name, fragment) = (Symbol::new("known"), Fragment::standard());
-        assertions::learn(
-            &core,
-            name,
-            &fragment,
-            None,
-            &mut rng_for(1, 0, 0),
-            &mut is_slow,
-            &mut lesson,
-        )
-        .expect("no solver");
+        assertions::learn(&core, name, &fragment, &mut rng_for(1, 0, 0), &mut is_slow, &mut lesson)
+            .expect("no solver");
         lesson
     };
     let three = together(

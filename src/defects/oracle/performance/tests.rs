@@ -19,8 +19,25 @@ const SETTINGS: ConfirmSettings = ConfirmSettings {
     runs: 3,
     seeds: 10,
 };
-const FUZZED: PerScript =
-    PerScript { source: Source::Search, seed_limit: SETTINGS.search_limit, is_fuzzed: true };
+
+/// The confirmation of a search's script.
+fn confirmation<'a>(
+    target: &'a Fake,
+    reference: &'a Fake,
+    verifiers: &'a [&'a dyn Prover],
+    pool: &'a rayon::ThreadPool,
+) -> Confirmation<'a> {
+    Confirmation {
+        target,
+        reference,
+        verifiers,
+        settings: SETTINGS,
+        source: Source::Search,
+        seed_limit: SETTINGS.search_limit,
+        is_fuzzed: true,
+        pool,
+    }
+}
 
 /// A solver whose answers are a function of the question.
 #[derive(Debug)]
@@ -93,10 +110,8 @@ fn confirm_script(
     verifiers: &[&dyn Prover],
 ) -> Verdict {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build().expect("two threads");
-    let confirmation =
-        Confirmation { target, reference, verifiers, settings: SETTINGS, pool: &pool };
-    confirmation
-        .confirm(script, FUZZED, &[], &|_| {}, Judge::new(&Interrupt::new()))
+    confirmation(target, reference, verifiers, &pool)
+        .confirm(script, &[], &|_| {}, Judge::new(&Interrupt::new()))
         .expect("no interrupt, no missing solver")
 }
 
@@ -225,13 +240,7 @@ fn seeds_decide_between_stable_sensitive_and_giving_up() {
 fn an_interrupted_confirmation_resumes_without_repeating_runs() {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("a thread");
     let verifiers: [&dyn Prover; 1] = [&SAYS_SAT];
-    let confirmation = Confirmation {
-        target: &SLOW,
-        reference: &QUICK_SAT,
-        verifiers: &verifiers,
-        settings: SETTINGS,
-        pool: &pool,
-    };
+    let confirmation = confirmation(&SLOW, &QUICK_SAT, &verifiers, &pool);
     let (interrupt, delivered) = (Interrupt::new(), Mutex::new(Vec::new()));
     let keep = |row: &RunRow| {
         let mut rows = delivered.lock().expect("no panics");
@@ -240,13 +249,12 @@ fn an_interrupted_confirmation_resumes_without_repeating_runs() {
             interrupt.set();
         }
     };
-    let first = confirmation.confirm(&undecided(), FUZZED, &[], &keep, Judge::new(&interrupt));
+    let first = confirmation.confirm(&undecided(), &[], &keep, Judge::new(&interrupt));
     assert!(matches!(first, Err(OracleError::Interrupted)));
     let known = delivered.lock().expect("no panics").clone();
     let again = Mutex::new(0);
     let second = confirmation.confirm(
         &undecided(),
-        FUZZED,
         &known,
         &|_| *again.lock().expect("no panics") += 1,
         Judge::new(&Interrupt::new()),

@@ -35,7 +35,6 @@ impl InstalledProver {
 
     /// The same, where these are messages of its crashes too, and outputs with those texts say
     /// nothing.
-    #[must_use]
     pub(crate) fn with_texts(mut self, crashes: &[String], ignores: &[String]) -> Self {
         self.solver.profile.crashes.extend_from_slice(crashes);
         self.solver.profile.ignores.extend_from_slice(ignores);

@@ -39,7 +39,6 @@ impl<'a> Opposed<'a> {
     }
 
     /// The same, of scripts of which the trusted solvers say this.
-    #[must_use]
     pub(crate) fn with_status(self, status: Option<Answer>) -> Self {
         Opposed { status, ..self }
     }

@@ -198,21 +198,6 @@ impl<'a> Slow<'a> {
         Ok(judge.ask(self.reference, &question)?.timed)
     }
 
-    /// The target's run.
-    pub(crate) fn ask_target(
-        &self,
-        script: &Script,
-        seed: Option<u32>,
-        limit: Duration,
-        interrupt: &Interrupt,
-    ) -> Result<Timed, OracleError> {
-        let form = seed.map_or(Form::ORIGINAL, Form::with_seed);
-        Ok(self
-            .judge_for(Rigour::Whole, interrupt)
-            .run_form(self.target, script, form, limit)?
-            .timed)
-    }
-
     /// On how many of `seeds` seeds the target is slow under the limit. Ends early once `enough`
     /// are, or can no more be.
     pub(crate) fn slow_seeds(
@@ -222,11 +207,13 @@ impl<'a> Slow<'a> {
         enough: Option<u32>,
         interrupt: &Interrupt,
     ) -> Result<u32, OracleError> {
+        let limit = self.settings.limit;
+        let judge = self.judge_for(Rigour::Whole, interrupt);
+
         let mut slow = 0;
         for seed in 0..seeds {
-            let limit = self.settings.limit;
-            slow +=
-                u32::from(ran_out(&self.ask_target(script, Some(seed), limit, interrupt)?, limit));
+            let run = judge.run_form(self.target, script, Form::with_seed(seed), limit)?;
+            slow += u32::from(ran_out(&run.timed, limit));
             if enough.is_some_and(|enough| slow >= enough || slow + (seeds - seed - 1) < enough) {
                 break;
             }

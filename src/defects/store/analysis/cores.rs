@@ -1,23 +1,18 @@
 //! The settings under which a slow script is reduced to its core, and the pattern of that core.
 
 use std::cell::OnceCell;
-use std::time::Duration;
 
 use super::Analysis;
 use crate::defects::known::{Lesson, Trial, learn};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::forms::Form;
-use crate::defects::oracle::prover::Prover;
 use crate::defects::reduce::Plan;
-use crate::defects::reduce::property::{Meter, Rigour, Slow, SlowSettings};
+use crate::defects::reduce::property::{Rigour, Slow, SlowSettings};
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Entry, Fact};
 use msf_smt::smtlib::canonical::canonical_hash;
-use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::solver::process::Interrupt;
 use msf_support::random::rng_for;
 
 /// Random seeds of the target that are tried of a core: where it is not slow on all, a script is
@@ -27,69 +22,45 @@ const SEEDS: u32 = 3;
 /// it, and the result of a reduction is made sure of under the whole.
 const LOOK_SHARE: u32 = 8;
 
-/// The solvers and limits of a reduction.
-#[derive(Clone, Copy)]
-pub(crate) struct Cores<'a> {
-    /// The solver that is slow.
-    pub target: &'a dyn Prover,
-    /// The one that is quick.
-    pub reference: &'a dyn Prover,
-    /// CPU time in which the target must fail to answer.
-    pub limit: Duration,
-    /// Whether the reference can check its own models.
-    pub check_models: bool,
-    /// What both accept.
-    pub fragment: &'a Fragment,
-    /// The dialect in which sizes are measured.
-    pub dialect: Dialect,
-    /// Candidates of a reduction that are looked at at once.
-    pub pool: &'a rayon::ThreadPool,
-    /// What is spent.
-    pub meter: &'a Meter,
-    /// Whether there is no more time.
-    pub is_over: &'a (dyn Fn() -> bool + Sync),
-    /// Set when nothing must go on.
-    pub interrupt: &'a Interrupt,
-}
-
-impl<'a> Cores<'a> {
+impl<'a> Analysis<'a> {
     /// The property that the target is slow and the reference is quick.
-    pub(crate) fn slow(&self) -> Slow<'a> {
-        let mut settings = SlowSettings::new(self.limit);
-        settings.check_models = self.check_models;
+    pub(super) fn slow(&self) -> Slow<'a> {
+        let reference = self.solvers.any_reference();
+        let mut settings = SlowSettings::new(self.thresholds.limit);
+        settings.check_models = reference.checks_models();
         settings.look_share = LOOK_SHARE;
-        Slow::new(self.target, self.reference, settings, self.meter)
+        Slow::new(self.solvers.target(), reference, settings, &self.work.meter)
     }
 
-    pub(crate) fn plan(&self) -> Plan<'_> {
+    pub(super) fn plan<'b>(&'b self, is_over: &'b (dyn Fn() -> bool + Sync)) -> Plan<'b> {
+        let keep_logic = self.solvers.target().needs_logic();
         Plan {
             strategy: Strategy::default(),
-            freedom: Freedom { keep_logic: self.target.needs_logic(), ..Freedom::default() },
-            dialect: self.dialect,
+            freedom: Freedom { keep_logic, ..Freedom::default() },
+            dialect: self.setting.dialect,
             seed: 0,
             most_tests: u64::MAX,
             trusting: true,
-            enough: self.is_over,
-            pool: self.pool,
+            enough: is_over,
+            pool: self.work.threads,
         }
     }
 
     /// The pattern of a core, which gets this name; `None` if none is slow on half of the fresh
-    /// scripts with it. If it is only to explain `others`, it must occur in one of them.
-    pub(crate) fn learned_by(
+    /// scripts with it.
+    fn find_pattern(
         &self,
         slow: &Slow<'_>,
         core: &Script,
         name: &str,
-        others: Option<&[&Script]>,
     ) -> Result<Option<Trial>, OracleError> {
         let look = slow.look();
         let ask = |script: &Script, seed: Option<u32>| -> Result<bool, OracleError> {
-            if (self.is_over)() {
+            if self.work.is_over() || self.has_spent_enough() {
                 return Err(OracleError::Interrupted);
             }
             let form = seed.map_or(Form::ORIGINAL, Form::with_seed);
-            let judge = slow.judge_for(Rigour::Look, self.interrupt);
+            let judge = slow.judge_for(Rigour::Look, self.work.interrupt);
             Ok(judge.run_form(slow.target, script, form, look)?.has_run_out())
         };
         // The seeds are run only once their result is needed.
@@ -111,16 +82,13 @@ impl<'a> Cores<'a> {
             seeds.try_fold(false, |slow, seed| Ok(slow || ask(script, Some(seed))?))
         };
         let mut rng = rng_for(0, canonical_hash(core) as u32, 0);
-        let Lesson { pattern, refused } =
-            learn(core, name, (self.fragment, others), &mut rng, &mut is_slow)?;
+        let Lesson { pattern, refused } = learn(core, name, self.fragment, &mut rng, &mut is_slow)?;
         for Trial { pattern, slow, tried } in &refused {
             tracing::info!(%pattern, slow, tried, "too general");
         }
         Ok(pattern)
     }
-}
 
-impl Analysis<'_> {
     /// Learns the pattern of a reduced script. There is no fact if the step's time ran out.
     pub(in crate::defects::store) fn learn_pattern(
         &self,
@@ -134,10 +102,9 @@ impl Analysis<'_> {
             return Ok(Some(Fact::Generalised(None)));
         }
 
-        let is_over = || self.work.is_over() || self.has_spent_enough();
         let slow = self.quick_property()?;
         let name = entry.found.pattern_name();
-        match self.cores(&is_over).learned_by(&slow, entry.script(), &name, None) {
+        match self.find_pattern(&slow, entry.script(), &name) {
             Err(OracleError::Interrupted) if !self.work.interrupt.is_set() => Ok(None),
             trial => Ok(Some(Fact::Generalised(trial?.map(Into::into)))),
         }

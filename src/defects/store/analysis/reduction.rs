@@ -156,17 +156,15 @@ impl Analysis<'_> {
             same_cause.is_small.store(is_small, Ordering::Relaxed);
         };
         let is_over = || self.work.is_over();
-        let cores = self.cores(&is_over);
-        if let Some(reduction) =
-            reduce(&script, &property, &cores.plan(), &on_best, cores.interrupt)?
-        {
+        let plan = self.plan(&is_over);
+        if let Some(reduction) = reduce(&script, &property, &plan, &on_best, self.work.interrupt)? {
             let ended_early = same_cause.ended_early.load(Ordering::Relaxed);
             return Ok(Ok(Attempt { reduction, ended_early }));
         }
 
         Ok(Err(match self.known.iter().find(|pattern| pattern.occurs(&script)) {
             Some(pattern) => Dismissal::Known(pattern.name.to_string()),
-            None => Dismissal::Unfit(same_cause.slow.lack(&script, cores.interrupt)?),
+            None => Dismissal::Unfit(same_cause.slow.lack(&script, self.work.interrupt)?),
         }))
     }
 

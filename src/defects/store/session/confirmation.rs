@@ -7,7 +7,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::judge::{Difference, Judge, Strength};
 use crate::defects::oracle::performance::{
-    ConfirmSettings, Confirmation, Confirmed, PerScript, RunRow, Verdict,
+    ConfirmSettings, Confirmation, Confirmed, RunRow, Verdict,
 };
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::analysis::SolverAccess;
@@ -36,18 +36,16 @@ impl Session {
             reference: self.references.answering(script, self.limit(), judge)?.prover(),
             verifiers: &self.verifiers(),
             settings: ConfirmSettings { search_limit: thresholds.limit, verify_limit, ..settings },
-            pool: work.threads,
-        };
-        let per_script = PerScript {
             source: thresholds.source,
             seed_limit: if is_full { thresholds.limit } else { thresholds.short_limit() },
             is_fuzzed: self.has_fuzzed_scripts,
+            pool: work.threads,
         };
 
         // A release confirmed in safe mode too, and its store has those runs.
         let known: Vec<RunRow> =
             runs.known.iter().filter(|run| !run.command.contains(SAFE_MODE)).cloned().collect();
-        confirmation.confirm(script, per_script, &known, runs.on_run, judge)
+        confirmation.confirm(script, &known, runs.on_run, judge)
     }
 
     /// Whether the reference is another version, and the target's failure on a script may be luck.

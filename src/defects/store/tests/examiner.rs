@@ -80,10 +80,6 @@ impl Examine for ScriptedExaminer<'_> {
         Ok(confirm(script, Runs { known: runs.known, on_run: &on_run }))
     }
 
-    fn usual_runs(&self) -> Option<u32> {
-        None
-    }
-
     fn evidence(&self, _: &Script, _: &Confirmed) -> Evidence {
         Evidence::default()
     }

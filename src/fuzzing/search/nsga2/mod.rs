@@ -18,6 +18,5 @@ pub(crate) mod survival;
 pub(crate) mod tournament;
 
 pub(crate) use crowding::trace_crowding;
-pub(crate) use sort::fast_non_dominated_sort;
 pub(crate) use survival::Ranked;
 pub(crate) use tournament::rank_tournament;

@@ -1,6 +1,5 @@
 //! The fast non-dominated sort of NSGA-II.
 
-use crate::fuzzing::search::Objectives;
 use crate::fuzzing::search::objectives::dominates;
 
 /// Sorts scripts into fronts, the best first: front 0 holds those whom nobody dominates, front
@@ -8,11 +7,6 @@ use crate::fuzzing::search::objectives::dominates;
 /// each front is in ascending order.
 ///
 /// Quadratic in the number of scripts: 3,160 comparisons at 80.
-pub(crate) fn fast_non_dominated_sort(objectives: &[Objectives]) -> Vec<Vec<usize>> {
-    fronts(objectives)
-}
-
-/// The same for any number of objectives.
 pub(crate) fn fronts(objectives: &[impl AsRef<[f64]>]) -> Vec<Vec<usize>> {
     let count = objectives.len();
     let mut dominated_by_me: Vec<Vec<usize>> = vec![Vec::new(); count];
@@ -61,15 +55,12 @@ mod tests {
             [5.0, 1.0, -9.0], // 4: equal to 0, so front 0
             [0.5, 0.5, -9.5], // 5: dominated by 3 too
         ];
-        assert_eq!(
-            fast_non_dominated_sort(&points.map(Objectives)),
-            [vec![0, 1, 2, 4], vec![3], vec![5]]
-        );
+        assert_eq!(fronts(&points), [vec![0, 1, 2, 4], vec![3], vec![5]]);
     }
 
     #[test]
     fn nobody_makes_no_front() {
-        assert!(fast_non_dominated_sort(&[]).is_empty());
+        assert!(fronts(&[[0.0; 3]; 0]).is_empty());
     }
 
     proptest! {
@@ -77,9 +68,9 @@ mod tests {
         fn fronts_partition_and_respect_dominance(
             points in proptest::collection::vec(proptest::array::uniform3(-3_i8..4), 0..50),
         ) {
-            let points: Vec<Objectives> =
-                points.iter().map(|point| Objectives(point.map(f64::from))).collect();
-            let fronts = fast_non_dominated_sort(&points);
+            let points: Vec<[f64; 3]> =
+                points.iter().map(|point| point.map(f64::from)).collect();
+            let fronts = fronts(&points);
             let mut all: Vec<usize> = fronts.concat();
             all.sort_unstable();
             prop_assert_eq!(all, (0..points.len()).collect::<Vec<_>>());

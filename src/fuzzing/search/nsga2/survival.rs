@@ -57,7 +57,6 @@ pub(crate) fn survivors(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fuzzing::search::Objectives;
 
     #[test]
     fn the_front_that_does_not_fit_is_cut_by_crowding() {
@@ -70,8 +69,7 @@ mod tests {
             [4.0, 4.0, 0.0],
             [0.5, 8.0, 0.0],
             [0.1, 0.1, 0.0],
-        ]
-        .map(Objectives);
+        ];
         let mut asked = Vec::new();
         let ranked = survivors(&points, 5, |front| {
             asked.push(front.to_vec());
@@ -88,7 +86,7 @@ mod tests {
 
     #[test]
     fn equal_crowding_is_cut_by_position() {
-        let points = [Objectives([1.0, 1.0, 1.0]); 4];
+        let points = [[1.0, 1.0, 1.0]; 4];
         let ranked = survivors(&points, 2, |front| vec![0.5; front.len()]);
         assert_eq!(
             ranked.iter().map(|each| each.survives).collect::<Vec<_>>(),
@@ -98,7 +96,7 @@ mod tests {
 
     #[test]
     fn a_population_with_room_keeps_everybody() {
-        let points = [Objectives([1.0, 0.0, 0.0]), Objectives([0.0, 0.0, 0.0])];
+        let points = [[1.0, 0.0, 0.0], [0.0, 0.0, 0.0]];
         let ranked = survivors(&points, 10, |front| vec![1.0; front.len()]);
         assert!(ranked.iter().all(|each| each.survives && each.crowding == Some(1.0)));
     }

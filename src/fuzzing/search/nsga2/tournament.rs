@@ -78,7 +78,6 @@ fn tournament(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fuzzing::search::Objectives;
     use proptest::prelude::*;
     use rand::SeedableRng;
     use rand_xoshiro::Xoshiro256PlusPlus;
@@ -96,9 +95,9 @@ mod tests {
 
     #[test]
     fn dominance_comes_before_crowding() {
-        let points = [Objectives([2.0, 2.0, 2.0]), Objectives([1.0, 1.0, 1.0])];
+        let points = [[2.0, 2.0, 2.0], [1.0, 1.0, 1.0]];
         assert_eq!(by_dominance(&points, &[0.0, 1.0], 4, &mut rng()), [0; 4]);
-        let equal = [Objectives([2.0, 1.0, 0.0]), Objectives([1.0, 2.0, 0.0])];
+        let equal = [[2.0, 1.0, 0.0], [1.0, 2.0, 0.0]];
         assert_eq!(by_dominance(&equal, &[0.2, 0.3], 4, &mut rng()), [1; 4]);
         assert_eq!(by_dominance(&equal, &[0.3, 0.3], 4, &mut rng()), [0; 4]);
     }

@@ -25,7 +25,7 @@ impl Mutator for NewVariable {
         let Some(sort) = context.grammar.variable_sort(&scope, rng) else {
             return MutationResult::Skipped;
         };
-        let name = declarations::fresh_name(script, |_| false);
+        let name = declarations::fresh_name(script);
         let variable = script.terms.constant(name, sort);
         scope.add(variable, sort);
         let assertion = context.grammar.assertion_using(&mut script.terms, &scope, variable, rng);

@@ -33,7 +33,7 @@ impl Mutator for Add {
         if is_about_strings(context.fragment) {
             for sort in [Sort::STRING, Sort::INT, Sort::BOOL] {
                 if scope.variables(sort).is_empty() {
-                    let name = declarations::fresh_name(script, |_| false);
+                    let name = declarations::fresh_name(script);
                     scope.add(script.terms.constant(name, sort), sort);
                     // If the assertion does not use it, it goes again.
                     declarations::declare(script, name, sort);

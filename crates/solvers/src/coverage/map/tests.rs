@@ -1,7 +1,6 @@
 //! Tests of the map, and a small build for those of its users, whose notes are spelled out here.
 
 use super::*;
-use crate::coverage::Archive;
 
 /// The stamp of both units of [`two_units`].
 pub(crate) const STAMP: u32 = 7;
