@@ -49,7 +49,6 @@ impl CoverageSettings {
     }
 
     /// These settings, and where they leave a key open, the other's.
-    #[must_use]
     pub(crate) fn or(self, other: Self) -> Self {
         CoverageSettings {
             solver: self.solver.or(other.solver),

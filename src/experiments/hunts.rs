@@ -167,7 +167,6 @@ impl HuntSettings {
     }
 
     /// These settings, and where they leave a key open, the other's.
-    #[must_use]
     pub(crate) fn or(self, other: Self) -> Self {
         HuntSettings {
             strategy: self.strategy.or(other.strategy),

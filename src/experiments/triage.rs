@@ -31,7 +31,6 @@ pub(crate) struct TriageSettings {
 impl TriageSettings {
     /// These settings, and where they leave a key open, the other's; `total` and `budget` are one
     /// key.
-    #[must_use]
     pub(crate) fn or(self, other: Self) -> Self {
         let spends = if self.total.or(self.budget).is_some() { self } else { other };
         TriageSettings {

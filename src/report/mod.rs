@@ -107,18 +107,13 @@ pub(crate) fn write_comparison(compared: &Compared, out: &Path) -> Result<(), Re
     Ok(write_atomically(&out.join(COMPARISON_PAGE), page.as_bytes())?)
 }
 
-/// The plot of a defect's growth: CPU time against size, target and reference.
-pub(crate) fn growth_figure(growth: &Growth) -> Figure {
-    plots::growth::figure(growth)
-}
-
 /// Writes `growth.svg` and `growth.csv` in `out`, which is made if it does not exist; no drawing if
 /// there is nothing to draw.
 ///
 /// # Errors
 /// [`ReportError::Record`] if a file cannot be written.
 pub(crate) fn write_growth(growth: &Growth, out: &Path) -> Result<(), ReportError> {
-    write_growth_figure(&growth_figure(growth), out)
+    write_growth_figure(&plots::growth::figure(growth), out)
 }
 
 /// The same for a defect that grows with size, with the names of its target and reference.

@@ -275,7 +275,6 @@ impl Canvas {
     }
 
     /// A part of it, which has its own places.
-    #[must_use]
     pub(crate) fn part(&self, corner: Point, (width, height): (f64, f64)) -> Self {
         let area = self.area.clone().shrink(at(corner), at((width, height)));
         Canvas { width, height, area, marks: Rc::clone(&self.marks) }

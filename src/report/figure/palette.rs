@@ -111,7 +111,6 @@ impl Stroke {
     }
 
     /// The same with dashes.
-    #[must_use]
     pub(crate) fn dashed(self, dash: Option<(f64, f64)>) -> Self {
         Stroke { dash, ..self }
     }
