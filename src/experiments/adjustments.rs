@@ -6,28 +6,40 @@ use std::time::Duration;
 use anyhow::bail;
 
 use super::Plan;
+use msf_support::duration::parse_duration;
 
 /// What is to be otherwise than the specification and the scale say.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, clap::Args)]
 pub(crate) struct Adjustments {
-    /// The solver under test.
-    pub target: Option<String>,
-    /// The solver that its times are compared with.
-    pub reference: Option<String>,
-    /// The instrumented build of the target, or the solver whose coverage is measured.
-    pub instrumented: Option<String>,
-    /// Of coverage: scripts and folders of scripts to be the seeds.
-    pub seeds: Option<Vec<PathBuf>>,
-    /// CPU time of target and reference in the search, or of each run of a hunt or for coverage.
-    pub limit: Option<Duration>,
-    /// CPU time of solvers that each run has.
-    pub solver_budget: Option<Duration>,
-    /// The names of the arms to run; all arms if it is empty. The baseline and the parts of a union
-    /// need not be named.
+    /// Arms of the specification to run, separated by commas. The baseline is always run, and so
+    /// are arms that were started earlier [default: all]
+    #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     pub arms: Vec<String>,
-    /// Runs of each arm.
+    /// Runs per arm; overrides the scale. More can be added later
+    #[arg(long, value_name = "N")]
     pub repeats: Option<u32>,
-    /// The master seed of the first repeat.
+    /// The solver under test; overrides the specification
+    #[arg(long, value_name = "SOLVER")]
+    pub target: Option<String>,
+    /// The reference solver; overrides the specification
+    #[arg(long, value_name = "SOLVER")]
+    pub reference: Option<String>,
+    /// The instrumented build of the target, or the solver whose coverage is measured; overrides
+    /// the specification
+    #[arg(long, value_name = "SOLVER")]
+    pub instrumented: Option<String>,
+    /// Seed scripts, or folders of them, for a coverage experiment; overrides the specification
+    #[arg(long, short = 'i', value_name = "PATH", num_args = 1..)]
+    pub seeds: Option<Vec<PathBuf>>,
+    /// CPU time limit of each solver run in a search, hunt or coverage measurement; overrides the
+    /// scale
+    #[arg(long, value_name = "TIME", value_parser = parse_duration)]
+    pub limit: Option<Duration>,
+    /// Solver CPU time for each run; overrides the scale
+    #[arg(long, value_name = "TIME", value_parser = parse_duration)]
+    pub solver_budget: Option<Duration>,
+    /// The random seed of the first repeat; overrides the specification
+    #[arg(long, value_name = "N")]
     pub seed: Option<u64>,
 }
 

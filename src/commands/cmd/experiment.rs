@@ -5,7 +5,6 @@ mod shows;
 mod slurm;
 mod status;
 mod tables;
-mod task;
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -14,6 +13,7 @@ use std::time::SystemTime;
 use anyhow::Context;
 
 use crate::commands::exit::Status;
+use crate::commands::job::experiment::task;
 use crate::experiments::{ExperimentFolder, Plan, built_in, names};
 use crate::migrations::{is_planted_without_plan, read_experiment, released_plan};
 use msf_solvers::solver::process::Interrupt;
@@ -49,7 +49,7 @@ pub(crate) enum Action {
     /// Cancel an experiment's cluster jobs; their recorded results are kept
     Cancel(slurm::CancelArgs),
     /// Run or resume a single run of an experiment that was started
-    Task(task::TaskArgs),
+    Task(task::TaskRequest),
     /// Succeed if a script shows a defect; external reducers use this as their test
     #[command(hide = true)]
     Shows(shows::ShowsArgs),

@@ -1,9 +1,8 @@
 //! The jobs of `experiment`.
 
 pub(crate) mod run;
-pub(crate) mod shown;
 pub(crate) mod status;
-mod subcommands;
+pub(crate) mod subcommands;
 pub(crate) mod task;
 
 const INTERRUPTED: &str = "interrupted; run the same command to resume";

@@ -110,7 +110,7 @@ impl Shown {
     }
 
     /// Fails if the file's script does not show it.
-    pub(crate) fn check_with(
+    pub(crate) fn check(
         &self,
         file: &Path,
         jobs: &dyn Jobs,

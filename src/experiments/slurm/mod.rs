@@ -23,6 +23,8 @@ use super::{ExperimentError, ExperimentFolder, Overview, Phase};
 use crate::fuzzing::config::absolute;
 use jobs::{Jobs, Submission};
 use msf_solvers::solver::process::Interrupt;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
 use msf_support::storage::RecordError;
 pub(crate) use queue::Stage;
 use script::Batch;
@@ -44,20 +46,41 @@ pub(super) mod names {
     pub(super) const LOCK: &str = "lock";
 }
 
+/// The heading of the cluster's options in `--help`.
+pub(crate) const HEADING: &str = "With --engine slurm";
+
 /// What jobs ask of the cluster.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, clap::Args)]
+#[command(next_help_heading = HEADING)]
 pub(crate) struct Options {
-    /// The partition; the cluster's default if `None`.
+    /// The partition [default: the cluster's]
+    #[arg(long = "slurm-partition", value_name = "NAME")]
     pub partition: Option<String>,
-    /// Time that a run has until it is stopped and put back into the queue.
+    /// Time limit of each job. A run that reaches it is requeued and resumes. Must not exceed the
+    /// partition's limit
+    #[arg(
+        long = "slurm-time",
+        value_name = "TIME",
+        default_value = "24h",
+        value_parser = parse_duration
+    )]
     pub time: Duration,
-    /// Memory of a run, as Slurm takes it: `9G`.
+    /// Memory per run, in the format of sbatch --mem; a solver may use 8 GB
+    #[arg(long = "slurm-memory", value_name = "SIZE", default_value = "9G")]
     pub memory: String,
-    /// Runs at once.
+    /// Runs at once
+    #[arg(
+        long = "slurm-max-tasks",
+        value_name = "N",
+        default_value = "100",
+        value_parser = positive::<NonZeroUsize>
+    )]
     pub max_tasks: NonZeroUsize,
-    /// How often a run that was stopped or killed is put back into the queue.
+    /// Maximum number of times that a stopped or killed run is requeued
+    #[arg(long = "slurm-max-restarts", value_name = "N", default_value = "20")]
     pub max_restarts: u32,
-    /// Further options of `sbatch`, for both jobs.
+    /// An extra option for sbatch, such as --account=strings; may be repeated
+    #[arg(long = "slurm-option", value_name = "OPTION", allow_hyphen_values = true)]
     pub further: Vec<String>,
 }
 

@@ -3,7 +3,8 @@
 
 use std::path::PathBuf;
 
-use crate::commands::job::experiment::shown::Shown;
+use crate::commands::job::experiment::subcommands::Subcommands;
+use crate::experiments::hunts::shown::Shown;
 use msf_solvers::solver::process::Interrupt;
 
 /// Whether a script still shows a defect.
@@ -19,5 +20,6 @@ pub(crate) struct ShowsArgs {
 
 /// Fails if the script does not show it.
 pub(super) fn run(args: &ShowsArgs, interrupt: &Interrupt) -> anyhow::Result<()> {
-    args.shown.check(&args.script, interrupt)
+    let subcommands = Subcommands { profiles: args.shown.profiles.as_deref(), interrupt };
+    args.shown.check(&args.script, &subcommands, interrupt)
 }

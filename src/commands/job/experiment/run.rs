@@ -12,37 +12,43 @@ use crate::commands::exit::Status;
 use crate::experiments::local::{Failure, Local, Worker};
 use crate::experiments::slurm::{self, Options, Slurm, wait};
 use crate::experiments::tables::Tables;
-use crate::experiments::{ExperimentFolder, Overview, Phase, status};
+use crate::experiments::{Adjustments, ExperimentFolder, Overview, Phase, status};
 use crate::fuzzing::config::absolute;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::failure::ChildFailed;
+use msf_support::number::positive;
 
 /// Where runs are made.
-#[derive(Clone, Debug)]
-pub(crate) enum Engine {
-    /// On this machine.
-    Local {
-        /// Runs at once, one core each; as many as there are cores without.
-        jobs: Option<NonZeroUsize>,
-    },
-    /// On a cluster, as jobs of Slurm.
-    Slurm {
-        /// What jobs ask of it.
-        options: Options,
-        /// Stay until all jobs are over.
-        wait: bool,
-    },
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+enum Engine {
+    /// On this machine's cores
+    Local,
+    /// On a cluster, as Slurm jobs
+    Slurm,
 }
 
-/// How what is not finished is run.
-#[derive(Clone, Debug)]
+// No doc comment: it would replace the description of the subcommand.
+#[derive(Clone, Debug, clap::Args)]
 pub(crate) struct RunRequest {
-    /// Where.
-    pub engine: Engine,
-    /// A file with more solver profiles.
-    pub profiles: Option<PathBuf>,
-    /// Print the first table as JSON.
-    pub json: bool,
+    /// Where to run
+    #[arg(long, value_name = "ENGINE", default_value = "local")]
+    engine: Engine,
+    /// Runs at once on this machine, one core each [default: all cores]
+    #[arg(long, short, value_name = "N", value_parser = positive::<NonZeroUsize>)]
+    jobs: Option<NonZeroUsize>,
+    #[command(flatten)]
+    pub adjustments: Adjustments,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE")]
+    profiles: Option<PathBuf>,
+    /// Print the first table as JSON
+    #[arg(long)]
+    json: bool,
+    /// Wait for all jobs to end, then print the first table
+    #[arg(long, help_heading = slurm::HEADING)]
+    wait: bool,
+    #[command(flatten)]
+    slurm: Options,
 }
 
 /// Runs the experiment; what is submitted and the first table go to `output`.
@@ -57,13 +63,13 @@ pub(crate) fn run(
 ) -> anyhow::Result<Status> {
     let console = Console::new(0);
     console.say(&format!("{} in {}", folder.plan.title, folder.root().display()));
-    let failures = match &request.engine {
-        Engine::Local { jobs } => request.run_here(*jobs, folder, &console, interrupt),
-        Engine::Slurm { options, wait } => {
-            let submitted =
-                Slurm { worker: request.worker()?, options: options.clone() }.submit(folder)?;
+    let failures = match request.engine {
+        Engine::Local => request.run_here(folder, &console, interrupt),
+        Engine::Slurm => {
+            let submitted = Slurm { worker: request.worker()?, options: request.slurm.clone() }
+                .submit(folder)?;
             write!(output, "{submitted}").context("cannot print the submitted jobs")?;
-            if !wait && !Overview::read(folder)?.is_finished() {
+            if !request.wait && !Overview::read(folder)?.is_finished() {
                 console.close();
                 return Ok(Status::Done);
             }
@@ -87,7 +93,6 @@ impl RunRequest {
     /// Runs all that is not finished on this machine.
     fn run_here(
         &self,
-        jobs: Option<NonZeroUsize>,
         folder: &ExperimentFolder,
         console: &Console,
         interrupt: &Interrupt,
@@ -100,7 +105,7 @@ impl RunRequest {
         }
         let cores = || msf_support::threads::cores().get();
         let local =
-            Local { worker: self.worker()?, jobs: jobs.map_or_else(cores, NonZeroUsize::get) };
+            Local { worker: self.worker()?, jobs: self.jobs.map_or_else(cores, NonZeroUsize::get) };
         Ok(local.run_tasks(folder, interrupt, &mut watch(console))?)
     }
 

@@ -25,9 +25,9 @@ use msf_solvers::solver::profile::SolverSpec;
 use msf_solvers::solver::provision::{Cache, find, known_profiles};
 use msf_support::storage::RunDirectory;
 
-pub(super) struct Subcommands<'a> {
-    pub(super) profiles: Option<&'a Path>,
-    pub(super) interrupt: &'a Interrupt,
+pub(crate) struct Subcommands<'a> {
+    pub(crate) profiles: Option<&'a Path>,
+    pub(crate) interrupt: &'a Interrupt,
 }
 
 impl Jobs for Subcommands<'_> {

@@ -10,33 +10,44 @@ use crate::commands::exit::Status;
 use crate::experiments::ExperimentFolder;
 use crate::experiments::task::TaskRun;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
 use msf_support::stderr::progress;
 
-/// A task to be run.
-#[derive(Clone, Debug)]
+/// Run one task of an experiment.
+#[derive(Clone, Debug, clap::Args)]
 pub(crate) struct TaskRequest {
-    /// The experiment's folder.
-    pub folder: PathBuf,
-    /// The task, counted from 0, where `run` does not name it.
-    pub index: Option<usize>,
-    /// The task by its run directory, ARM/NNN or ARM/DEFECT/NNN.
-    pub run: Option<String>,
-    /// Wait so long for a process that still works in the run directory, instead of failing.
-    pub wait_for_lock: Option<Duration>,
-    /// A file with more solver profiles.
-    pub profiles: Option<PathBuf>,
+    /// The experiment's folder
+    #[arg(value_name = "DIR")]
+    folder: PathBuf,
+    /// The run by its number in the plan, from 0, instead of --run
+    #[arg(long, value_name = "N", conflicts_with = "run")]
+    index: Option<usize>,
+    /// The run by its folder in DIR/runs: ARM/NNN or ARM/DEFECT/NNN
+    #[arg(long, value_name = "RUN", required_unless_present = "index")]
+    run: Option<String>,
+    /// Scripts at once in the search and in the measurement of its result set
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>
+    )]
+    jobs: NonZeroUsize,
+    /// If another process holds the run directory's lock, wait this long instead of failing
+    #[arg(long, value_name = "TIME", value_parser = parse_duration)]
+    wait_for_lock: Option<Duration>,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE")]
+    profiles: Option<PathBuf>,
 }
 
-/// Runs the task on `jobs` cores. Whatever it finds done stays; whenever it is stopped, the next
-/// call goes on.
+/// Runs the task. Whatever it finds done stays; whenever it is stopped, the next call goes on.
 ///
 /// # Errors
 /// No such task, a solver that is missing, or a result that cannot be written.
-pub(crate) fn run(
-    args: &TaskRequest,
-    jobs: NonZeroUsize,
-    interrupt: &Interrupt,
-) -> anyhow::Result<Status> {
+pub(crate) fn run(args: &TaskRequest, interrupt: &Interrupt) -> anyhow::Result<Status> {
     let folder = ExperimentFolder::read(&args.folder)?;
     let plan = &folder.plan;
     let task = match (&args.run, args.index) {
@@ -44,7 +55,7 @@ pub(crate) fn run(
         (None, index) => plan.task(index.unwrap_or_default())?,
     };
     let subcommands = Subcommands { profiles: args.profiles.as_deref(), interrupt };
-    let run = TaskRun { folder: &folder, task, jobs: &subcommands, threads: jobs, interrupt };
+    let run = TaskRun { folder: &folder, task, jobs: &subcommands, threads: args.jobs, interrupt };
     if !run.finish(args.wait_for_lock.unwrap_or_default())? {
         progress!("{INTERRUPTED}");
         return Ok(Status::Interrupted);
