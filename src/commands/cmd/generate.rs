@@ -5,8 +5,9 @@ mod listed;
 use anyhow::bail;
 use clap::builder::PossibleValuesParser;
 
-use super::batch::{BatchArgs, unknown};
+use super::batch::unknown;
 use super::closing::close_scripts;
+use crate::commands::job::batch::Batch;
 use crate::commands::job::generate::{fragment, write, write_general, write_small, write_texts};
 use listed::ListedKind;
 use msf_smt::generator::general::parts::{GROWTH, SEEDS};
@@ -35,7 +36,7 @@ pub(crate) struct Args {
     #[command(subcommand)]
     kind: ScriptKind,
     #[command(flatten)]
-    batch: BatchArgs,
+    batch: Batch,
     /// The output dialect: smtlib-2.5 uses what Z3 4.8.10 and CVC4 1.6 both accept, smtlib-2.6 the
     /// standard's operators [default: smtlib-2.5; smtlib-2.6 for the general kinds]
     #[arg(long, global = true)]
@@ -149,12 +150,13 @@ impl StringsArgs {
 /// ([`OutputError`](crate::commands::job::destination::OutputError) inside).
 pub(crate) fn run(args: &Args) -> anyhow::Result<()> {
     write_all(args)?;
-    close_scripts(args.batch.batch().out.as_deref());
+    close_scripts(args.batch.out.as_deref());
     Ok(())
 }
 
 fn write_all(args: &Args) -> anyhow::Result<()> {
-    let (batch, dialect) = (args.batch.batch(), args.dialect.unwrap_or(Dialect::SmtLib25));
+    let batch = &args.batch;
+    let dialect = args.dialect.unwrap_or(Dialect::SmtLib25);
     let recipe: &dyn Recipe = match &args.kind {
         ScriptKind::Unknown(words) if words.first().is_some_and(|word| word == SEEDS) => {
             bail!(
@@ -169,29 +171,29 @@ fn write_all(args: &Args) -> anyhow::Result<()> {
             )
         }
         ScriptKind::Listed(ListedKind::General(name)) => {
-            return write_general(&batch, args.dialect.unwrap_or(Dialect::SmtLib26), name);
+            return write_general(batch, args.dialect.unwrap_or(Dialect::SmtLib26), name);
         }
         ScriptKind::Paper => {
             let fragment = fragment(dialect).restricted_to(&Stringbreak::operators());
-            return write(&batch, dialect, &Stringbreak::new(&fragment));
+            return write(batch, dialect, &Stringbreak::new(&fragment));
         }
         ScriptKind::Unknown(words) => return Err(unknown::<ScriptKind>("kind", "kinds", words)),
         ScriptKind::Strings(strings) => {
             let generator = StringGenerator::new(strings.parameters(), &fragment(dialect));
-            return write(&batch, dialect, &generator);
+            return write(batch, dialect, &generator);
         }
         ScriptKind::Swarm => {
-            return write(&batch, dialect, &Swarm::new(&fragment(dialect), batch.seed));
+            return write(batch, dialect, &Swarm::new(&fragment(dialect), batch.seed));
         }
         ScriptKind::Small { generator, known } => {
-            return write_small(&batch, dialect, generator, known);
+            return write_small(batch, dialect, generator, known);
         }
-        ScriptKind::StringfuzzRandomText(text) => return write_texts(&batch, text),
+        ScriptKind::StringfuzzRandomText(text) => return write_texts(batch, text),
         ScriptKind::Listed(ListedKind::Layered(preset, parameters)) => {
             // These logics are spelled alike in all dialects, but for the names of operators of
             // strings.
             let fragment = fragment(dialect).in_logic(preset.logic);
-            return write(&batch, dialect, &Layered::new(preset, *parameters, &fragment)?);
+            return write(batch, dialect, &Layered::new(preset, *parameters, &fragment)?);
         }
         ScriptKind::StringfuzzConcats(recipe) => recipe,
         ScriptKind::StringfuzzLengths(recipe) => recipe,
@@ -200,5 +202,5 @@ fn write_all(args: &Args) -> anyhow::Result<()> {
         ScriptKind::StringfuzzRegex(recipe) => recipe,
         ScriptKind::StringfuzzRandomAst(recipe) => recipe,
     };
-    write(&batch, dialect, recipe.prepare(&fragment(dialect))?.as_ref())
+    write(batch, dialect, recipe.prepare(&fragment(dialect))?.as_ref())
 }

@@ -5,17 +5,16 @@ use std::path::{Path, PathBuf};
 
 use clap::builder::PossibleValuesParser;
 
-use super::batch::{BatchArgs, unknown};
+use super::batch::unknown;
 use super::closing::close_scripts;
 use crate::commands::job::batch::Batch;
 use crate::commands::job::destination::for_each_script;
 use crate::commands::job::mutate::{MutateRequest, TypeAware, write_mutants, write_storm};
-use crate::defects::hunt::parameters::{MutantParameters, StormParameters};
+use crate::defects::hunt::parameters::StormParameters;
 use msf_smt::operator::mutation::{MUTATORS, Mutator, mutate_once};
 use msf_smt::operator::stringfuzz::{self, Options, transformers};
 use msf_smt::operator::type_aware::Way;
 use msf_smt::smtlib::dialect::Dialect;
-use msf_solvers::solver::profile::SolverSpec;
 use msf_support::number::positive;
 
 /// What `--help` prints below the options.
@@ -36,7 +35,7 @@ pub(crate) struct Args {
     #[command(subcommand)]
     strategy: Strategy,
     #[command(flatten)]
-    batch: BatchArgs,
+    batch: Batch,
     /// The dialect of the file and of the mutants [default: detected from the file]
     #[arg(long, global = true)]
     dialect: Option<Dialect>,
@@ -100,15 +99,8 @@ struct StormMutants {
 struct Mutants {
     /// The seed, or - for standard input
     file: PathBuf,
-    /// Use operators that this solver accepts, as NAME or NAME@VERSION; may be repeated [default:
-    /// those of the standard]
-    #[arg(long = "solver", value_name = "SOLVER")]
-    solvers: Vec<SolverSpec>,
-    /// A file with more solver profiles
-    #[arg(long, value_name = "FILE")]
-    profiles: Option<PathBuf>,
     #[command(flatten)]
-    chains: MutantParameters,
+    how: TypeAware,
 }
 
 impl Strategy {
@@ -127,14 +119,6 @@ impl Strategy {
     }
 }
 
-impl Mutants {
-    fn write(&self, request: &MutateRequest, way: Way) -> anyhow::Result<()> {
-        let (chains, solvers, profiles) =
-            (self.chains.clone(), self.solvers.clone(), self.profiles.clone());
-        TypeAware { way, chains, solvers, profiles }.write(request)
-    }
-}
-
 /// Runs the verb. A mutant stays within the operators that the file uses, or that Z3 4.8.10 and
 /// CVC4 1.6 (the standard, for a file of SMT-LIB 2.6) accept in its logic.
 ///
@@ -143,7 +127,8 @@ impl Mutants {
 /// that is not empty (all the user's fault), or mutants that cannot be written
 /// ([`OutputError`](crate::commands::job::destination::OutputError) inside).
 pub(crate) fn run(args: &Args) -> anyhow::Result<()> {
-    let (input, batch) = (args.strategy.input()?, args.batch.batch());
+    let input = args.strategy.input()?;
+    let batch = &args.batch;
     for_each_script(input, batch.out.as_deref(), |file, out| {
         // The mutants of a folder's `a.smt2` go into a folder `a.mutants`.
         let out = out
@@ -183,10 +168,10 @@ fn write(strategy: &Strategy, request: &MutateRequest) -> anyhow::Result<()> {
             })
         }
         Strategy::Storm(StormMutants { storm, .. }) => write_storm(request, *storm),
-        Strategy::Typefuzz(mutants) => mutants.write(request, Way::Typefuzz),
-        Strategy::Opfuzz(mutants) => mutants.write(request, Way::Opfuzz),
-        Strategy::Fuzzchick(mutants) => mutants.write(request, Way::Fuzzchick),
-        Strategy::Mixed(mutants) => mutants.write(request, Way::Mixed),
+        Strategy::Typefuzz(mutants) => mutants.how.write(request, Way::Typefuzz),
+        Strategy::Opfuzz(mutants) => mutants.how.write(request, Way::Opfuzz),
+        Strategy::Fuzzchick(mutants) => mutants.how.write(request, Way::Fuzzchick),
+        Strategy::Mixed(mutants) => mutants.how.write(request, Way::Mixed),
         Strategy::Unknown(words) => Err(unknown::<Strategy>("strategy", "strategies", words)),
     }
 }

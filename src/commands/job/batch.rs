@@ -6,21 +6,34 @@ use std::path::PathBuf;
 use rayon::prelude::*;
 
 use super::destination::Destination;
+use msf_support::number::positive;
 
 /// How many scripts a thread makes at a time.
 const CHUNK: usize = 1024;
 
-/// How many scripts are to be made, and where they go.
-#[derive(Clone, Debug)]
+/// How many scripts are to be made, and where they go. These arguments may come before or after the
+/// kind or strategy.
+#[derive(Clone, Debug, clap::Args)]
+#[command(next_help_heading = "Scripts")]
 pub(crate) struct Batch {
-    /// How many scripts.
+    /// Number of scripts
+    #[arg(
+        short = 'n',
+        long,
+        default_value = "1",
+        global = true,
+        value_parser = positive::<NonZeroUsize>
+    )]
     pub count: NonZeroUsize,
-    /// An empty or new folder for the scripts; standard output without one, with (reset) between
-    /// them.
+    /// An empty or new folder for the scripts, 000001.smt2 and so on [default: standard output,
+    /// separated by (reset)]
+    #[arg(long, short, global = true)]
     pub out: Option<PathBuf>,
-    /// The seed: equal seeds give equal scripts, whatever `jobs` is.
+    /// The random seed. The same seed gives the same scripts, whatever --jobs is
+    #[arg(long, default_value_t = 0, global = true)]
     pub seed: u64,
-    /// Threads.
+    /// Number of threads
+    #[arg(long, short, default_value = "1", global = true, value_parser = positive::<NonZeroUsize>)]
     pub jobs: NonZeroUsize,
 }
 

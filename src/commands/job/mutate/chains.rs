@@ -17,16 +17,17 @@ use msf_support::random::{FuzzRng, rng_for};
 use msf_support::stderr::say;
 
 /// How type-aware mutants are made.
-#[derive(Clone, Debug)]
+#[derive(Debug, clap::Args)]
 pub(crate) struct TypeAware {
-    /// By which of the papers.
-    pub way: Way,
-    /// How.
-    pub chains: MutantParameters,
-    /// Use operators that these solvers accept; without any, those of the standard.
-    pub solvers: Vec<SolverSpec>,
-    /// A file with more solver profiles.
-    pub profiles: Option<PathBuf>,
+    /// Use operators that this solver accepts, as NAME or NAME@VERSION; may be repeated [default:
+    /// those of the standard]
+    #[arg(long = "solver", value_name = "SOLVER")]
+    solvers: Vec<SolverSpec>,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE")]
+    profiles: Option<PathBuf>,
+    #[command(flatten)]
+    chains: MutantParameters,
 }
 
 impl TypeAware {
@@ -50,12 +51,12 @@ impl TypeAware {
     /// # Errors
     /// A file that cannot be read or parsed, that nothing applies to, or mutants that cannot be
     /// written.
-    pub(crate) fn write(&self, request: &MutateRequest) -> anyhow::Result<()> {
+    pub(crate) fn write(&self, request: &MutateRequest, way: Way) -> anyhow::Result<()> {
         let (name, dialect, script) = request.script()?;
         let fragment =
             self.fragment()?.unwrap_or_else(|| fragment_of(&script, dialect).in_logic("ALL"));
         let seed = Seed::of(&script, &fragment).with_context(|| name.clone())?;
-        let chains = self.chains.settings(self.way, request.batch.seed)?;
+        let chains = self.chains.settings(way, request.batch.seed)?;
         if chains.exhaustive {
             return all(request, &seed, &chains.mutation, dialect, &name);
         }
