@@ -114,45 +114,45 @@ impl CompareArgs {
             .with_flag(self.fail_on_regression.then_some("--fail-on-regression"))
             .with_flag(self.json.then_some("--json"))
     }
+}
 
-    pub(crate) fn run(
-        &self,
-        interrupt: &Interrupt,
-        output: &mut dyn Write,
-    ) -> anyhow::Result<Status> {
-        let request = self.request();
-        let mut print = |text: String| {
-            if self.json {
-                return Ok(());
-            }
-            output
-                .write_all(text.as_bytes())
-                .and_then(|()| output.flush())
-                .context("cannot print the result")
-        };
-
-        let Ended { compared, has_new_regression } =
-            job::run(&request, &mut |it: &Compared| print(it.counts_text()), interrupt)?;
-        print(compared.causes_text())?;
-        if self.json {
-            write_json(output, &compared)?;
+pub(crate) fn run(
+    args: &CompareArgs,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
+    let request = args.request();
+    let mut print = |text: String| {
+        if args.json {
+            return Ok(());
         }
+        output
+            .write_all(text.as_bytes())
+            .and_then(|()| output.flush())
+            .context("cannot print the result")
+    };
 
-        if self.fail_on_regression && compared.count(Verdict::Unsettled) > 0 {
-            say!("warning: the check is incomplete, because some queries are unsettled");
-        }
-        if self.fail_on_regression && !compared.left_out.is_empty() {
-            say!("warning: the check is incomplete, because some scripts are skipped");
-        }
-        see(job::pages(&self.out));
-        offer(&self.choose_next(request, &compared));
-
-        Ok(if interrupt.is_set() {
-            Status::Interrupted
-        } else if self.fail_on_regression && has_new_regression {
-            Status::DefectsFound
-        } else {
-            Status::Done
-        })
+    let Ended { compared, has_new_regression } =
+        job::run(&request, &mut |it: &Compared| print(it.counts_text()), interrupt)?;
+    print(compared.causes_text())?;
+    if args.json {
+        write_json(output, &compared)?;
     }
+
+    if args.fail_on_regression && compared.count(Verdict::Unsettled) > 0 {
+        say!("warning: the check is incomplete, because some queries are unsettled");
+    }
+    if args.fail_on_regression && !compared.left_out.is_empty() {
+        say!("warning: the check is incomplete, because some scripts are skipped");
+    }
+    see(job::pages(&args.out));
+    offer(&args.choose_next(request, &compared));
+
+    Ok(if interrupt.is_set() {
+        Status::Interrupted
+    } else if args.fail_on_regression && has_new_regression {
+        Status::DefectsFound
+    } else {
+        Status::Done
+    })
 }

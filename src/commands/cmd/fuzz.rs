@@ -358,30 +358,26 @@ impl Arguments {
         }
         error
     }
+}
 
-    /// Runs the search and prints its summary to `output`.
-    pub(crate) fn run(
-        &self,
-        interrupt: &Interrupt,
-        output: &mut dyn Write,
-    ) -> anyhow::Result<Status> {
-        note::show_only_a_few();
+/// Runs the search and prints its summary to `output`.
+pub(crate) fn run(
+    args: &Arguments,
+    interrupt: &Interrupt,
+    output: &mut dyn Write,
+) -> anyhow::Result<Status> {
+    note::show_only_a_few();
 
-        let out = self.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
-        let fuzzed = job::run(|| self.course(&out), &self.afterwards(), interrupt)
-            .map_err(|error| self.with_line(error))?;
-        fuzzed.print(self.json, output).context("cannot write the summary")?;
-        Ok(match () {
-            () if fuzzed.is_interrupted => Status::Interrupted,
-            () if self.fail_on_defect
-                && (fuzzed.summary.defects > 0 || fuzzed.failures.others > 0) =>
-            {
-                Status::DefectsFound
-            }
-            () if self.fail_on_regression && fuzzed.failures.regressions > 0 => {
-                Status::DefectsFound
-            }
-            () => Status::Done,
-        })
-    }
+    let out = args.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
+    let fuzzed = job::run(|| args.course(&out), &args.afterwards(), interrupt)
+        .map_err(|error| args.with_line(error))?;
+    fuzzed.print(args.json, output).context("cannot write the summary")?;
+    Ok(match () {
+        () if fuzzed.is_interrupted => Status::Interrupted,
+        () if args.fail_on_defect && (fuzzed.summary.defects > 0 || fuzzed.failures.others > 0) => {
+            Status::DefectsFound
+        }
+        () if args.fail_on_regression && fuzzed.failures.regressions > 0 => Status::DefectsFound,
+        () => Status::Done,
+    })
 }

@@ -1,9 +1,6 @@
 //! `matrix`: the same scripts on many solvers, mostly versions of one.
 
 use std::io::Write;
-use std::num::NonZeroUsize;
-use std::path::PathBuf;
-use std::time::Duration;
 
 use anyhow::Context;
 
@@ -13,9 +10,6 @@ use crate::commands::job::matrix::{self as job, MatrixRequest};
 use crate::commands::job::stability;
 use crate::defects::stability::Verdict;
 use msf_solvers::solver::process::Interrupt;
-use msf_solvers::solver::profile::SolverSpec;
-use msf_support::duration::parse_duration;
-use msf_support::number::positive;
 use msf_support::offer::Offer;
 use msf_support::stderr::progress;
 
@@ -34,50 +28,11 @@ Examples:
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct MatrixArgs {
-    /// Scripts, folders of scripts, run directories or hunts (their defects, reduced if possible)
-    #[arg(value_name = "DEFECT", required = true)]
-    pub defects: Vec<PathBuf>,
-    /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable; repeat it,
-    /// from old to new
-    #[arg(long = "solver", value_name = "SOLVER", required = true, help_heading = "Solvers")]
-    pub solvers: Vec<SolverSpec>,
-    /// Check answers and models, as `hunt` does, instead of times. A solver fails if it is wrong or
-    /// crashes. A finding's assignment.smt2 shows that its script is satisfiable
-    #[arg(long)]
-    pub answers: bool,
-    /// CPU time of each solver run
-    #[arg(
-        long,
-        value_name = "TIME",
-        default_value = "5s",
-        value_parser = parse_duration,
-        help_heading = "Limits"
-    )]
-    pub limit: Duration,
-    /// Runs at once
-    #[arg(
-        long,
-        short,
-        value_name = "N",
-        default_value = "1",
-        value_parser = positive::<NonZeroUsize>,
-        help_heading = "Limits"
-    )]
-    pub jobs: NonZeroUsize,
-    /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png),
-    /// the number of defects of each solver (releases.csv, .svg, .png), and each run as it ends
-    /// (runs.csv; with --answers, script by script)
-    #[arg(long, short, value_name = "DIR", help_heading = "Output")]
-    pub out: Option<PathBuf>,
-    /// The random seed of each solver [default: its own]
-    #[arg(long, value_name = "N", help_heading = "Solvers")]
-    pub seed: Option<u32>,
-    /// A file with more solver profiles
-    #[arg(long, value_name = "FILE", help_heading = "Solvers")]
-    pub profiles: Option<PathBuf>,
+    #[command(flatten)]
+    request: MatrixRequest,
     /// Print the result as JSON
     #[arg(long, help_heading = "Output")]
-    pub json: bool,
+    json: bool,
     /// Say whether each script is stable: run it with N random seeds, N renamings and N orders of
     /// its assertions. --out then gets the table and the quickest and slowest form
     #[arg(
@@ -97,12 +52,13 @@ impl MatrixArgs {
         interrupt: &Interrupt,
         output: &mut dyn Write,
     ) -> anyhow::Result<Status> {
-        let all = stability::run(&self.request(), count, interrupt)?;
+        let all = stability::run(&self.request, count, interrupt)?;
         let text =
             if self.json { serde_json::to_string_pretty(&all)? + "\n" } else { all.markdown() };
         output.write_all(text.as_bytes()).context("cannot write the table")?;
-        see(self.out.as_ref().map(|out| out.join(stability::TABLE)));
-        match (all.rows.iter().position(|row| row.verdict == Verdict::Unstable), &self.out) {
+        see(self.request.out.as_ref().map(|out| out.join(stability::TABLE)));
+        match (all.rows.iter().position(|row| row.verdict == Verdict::Unstable), &self.request.out)
+        {
             (Some(row), Some(out)) => {
                 let ([quickest, slowest], solver) =
                     (stability::files_of(&all, row, out), &all.rows[row].solver);
@@ -119,19 +75,7 @@ impl MatrixArgs {
     }
 
     fn offer(&self, verb: &str) -> Offer {
-        Offer::of_runs(verb, self.limit, self.profiles.as_deref())
-    }
-
-    fn request(&self) -> MatrixRequest {
-        MatrixRequest {
-            defects: self.defects.clone(),
-            solvers: self.solvers.iter().map(|solver| solver.seeded(self.seed)).collect(),
-            answers: self.answers,
-            limit: self.limit,
-            jobs: self.jobs,
-            out: self.out.clone(),
-            profiles: self.profiles.clone(),
-        }
+        Offer::of_runs(verb, self.request.limit, self.request.profiles.as_deref())
     }
 }
 
@@ -149,14 +93,14 @@ pub(crate) fn run(
         return args.perturb(count, interrupt, output);
     }
 
-    let matrix = job::run(&args.request(), interrupt)?;
+    let matrix = job::run(&args.request, interrupt)?;
     let text =
         if args.json { serde_json::to_string_pretty(&matrix)? + "\n" } else { matrix.markdown() };
     output.write_all(text.as_bytes()).context("cannot write the table")?;
-    if let Some(out) = &args.out {
+    if let Some(out) = &args.request.out {
         see(["matrix.md", "matrix.png", "releases.png"].map(|name| out.join(name)));
         if let Some((slow, quick)) = matrix.slow_and_quick() {
-            let triage = args.offer("triage").on(&args.defects);
+            let triage = args.offer("triage").on(&args.request.defects);
             offer(&triage.with("--target", [slow]).with("--reference", [quick]));
         }
     }

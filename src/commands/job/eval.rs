@@ -26,22 +26,29 @@ use msf_support::text::shortened;
 /// Characters of a term or a value that are shown.
 const LONGEST_SHOWN: usize = 120;
 
-/// What is asked of a script and a model.
-#[derive(Clone, Debug)]
+// No doc comment: it would replace the description of the subcommand.
+#[derive(Clone, Debug, clap::Args)]
 pub(crate) struct EvalRequest {
-    /// The script; - is standard input.
+    /// The script; - is standard input
+    #[arg(value_name = "FILE")]
     pub file: PathBuf,
-    /// What a solver printed for (get-model) or (get-value …); - is standard input.
-    pub model: PathBuf,
-    /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: found out from
-    /// both texts].
+    /// A solver's output for (get-model) or (get-value …); - is standard input
+    #[arg(long, value_name = "FILE", required_unless_present = "search")]
+    pub model: Option<PathBuf>,
+    /// Search small values for a model. Prints sat and the model, or unknown. The result is always
+    /// unknown for scripts with functions, floating-point numbers, datatypes or several queries
+    #[arg(long, conflicts_with_all = ["model", "json", "dialect"])]
+    pub search: bool,
+    /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: detected from
+    /// the script and the model]
+    #[arg(long)]
     pub dialect: Option<Dialect>,
-    /// A file with more operators, in the syntax of the built-in theory files.
+    /// A file with more operators, in the syntax of the built-in theory files
+    #[arg(long, value_name = "FILE")]
     pub theory: Vec<PathBuf>,
-    /// Print values and evidence as JSON, on standard output.
+    /// Print values and evidence as JSON, on standard output
+    #[arg(long)]
     pub json: bool,
-    /// Print evidence for people too.
-    pub evidence: bool,
 }
 
 /// What JSON says of one assertion.
@@ -75,25 +82,29 @@ struct Argument {
 /// The most atoms that are shown for one assertion.
 const MOST_ATOMS: usize = 20;
 
-/// Evaluates the assertions of a file: what is printed of them.
+/// Evaluates the assertions of a file under the `model`: what is printed of them.
 ///
 /// # Errors
 /// A file that cannot be read, or that is no script or no model.
-pub(crate) fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
+pub(crate) fn run(
+    args: &EvalRequest,
+    model: &Path,
+    shows_evidence: bool,
+) -> anyhow::Result<Vec<u8>> {
     anyhow::ensure!(
-        args.file.as_os_str() != "-" || args.model.as_os_str() != "-",
+        args.file.as_os_str() != "-" || model.as_os_str() != "-",
         "the script and the model cannot both be standard input"
     );
     load_theories(&args.theory)?;
     let text = read(&args.file)?;
     let script = parse_file(&args.file, &text, None)?;
     let name = find_origin(&args.file).0.display().to_string();
-    let printed = read(&args.model)?;
+    let printed = read(model)?;
     let needs_model = script.declarations().next().is_some();
     anyhow::ensure!(
         !needs_model || holds_something(&printed),
         "{} is empty: expected a solver's output for (get-model) or (get-value …)",
-        args.model.display()
+        model.display()
     );
     let dialect = args.dialect.unwrap_or_else(|| model::literal_dialect(&printed, &text));
     let mut all = Vec::new();
@@ -101,7 +112,7 @@ pub(crate) fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
         let single = query.map(|query| alone(&script, query));
         let interpretation = model::read(
             &printed,
-            &args.model.display().to_string(),
+            &model.display().to_string(),
             single.as_ref().unwrap_or(&script),
             dialect,
         )?;
@@ -125,7 +136,7 @@ pub(crate) fn run(args: &EvalRequest) -> anyhow::Result<Vec<u8>> {
             .filter(|(position, _)| holds(position));
         for (assertion, (_, (line, column))) in part.assertions().zip(places) {
             let outcome = evaluator.value(assertion);
-            let atoms = if args.json || args.evidence {
+            let atoms = if args.json || shows_evidence {
                 evidence(&mut evaluator, assertion, MOST_ATOMS)
             } else {
                 Vec::new()

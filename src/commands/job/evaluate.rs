@@ -25,38 +25,69 @@ use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_solvers::solver::provision::{Cache, find, find_working, known_profiles};
 use msf_solvers::trace::TraceLines;
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
 use msf_support::stderr::say;
 
-/// What an evaluation is asked for.
-#[derive(Clone, Debug)]
+// No doc comment: it would replace the description of the subcommand.
+#[derive(Clone, Debug, clap::Args)]
 pub(crate) struct EvaluateRequest {
-    /// The scripts, or folders of scripts, searched through; - is standard input.
+    /// Scripts, or folders of scripts, searched recursively; - is standard input
+    #[arg(value_name = "FILE", required = true)]
     pub files: Vec<PathBuf>,
-    /// The solver under test, as "NAME OPTION…" or "NAME@VERSION OPTION…".
+    /// The solver under test: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable, "./build/z3
+    /// like=NAME"
+    #[arg(long, value_name = "SOLVER", default_value = "z3str3", help_heading = "Solvers")]
     pub target: SolverSpec,
-    /// The reference solver, which the target is compared with.
+    /// The reference solver, which the target is compared with
+    #[arg(long, value_name = "SOLVER", default_value = "cvc4", help_heading = "Solvers")]
     pub reference: SolverSpec,
-    /// The instrumented build of the target; default: NAME-gcov at the target's version.
+    /// The instrumented build of the target [default: NAME-gcov at the target's version]
+    #[arg(long, value_name = "SOLVER", conflicts_with = "no_coverage", help_heading = "Solvers")]
     pub instrumented: Option<SolverSpec>,
-    /// CPU time of the target and of the reference.
+    /// CPU time of the target and of the reference
+    #[arg(
+        long,
+        value_name = "TIME",
+        default_value = "5s",
+        value_parser = parse_duration,
+        help_heading = "Limits"
+    )]
     pub limit: Duration,
-    /// CPU time of the run that yields coverage and trace; default: the limit.
+    /// CPU time of the run that yields coverage and trace [default: the limit]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = "Limits")]
     pub observe_limit: Option<Duration>,
-    /// The target's own, repeatable limit of that run, in its own units (Z3: rlimit); 0 for none;
-    /// default: what it usually does within --observe-limit.
+    /// A deterministic resource limit for that run, in the target's own units (Z3: rlimit); 0 for
+    /// none [default: what it usually reaches within --observe-limit]
+    #[arg(long, value_name = "N", help_heading = "Limits")]
     pub observe_soft_limit: Option<u64>,
-    /// Run each FILE once more, without a trace, and write its coverage into DIR/NAME, NAME being
-    /// the file's, as .gcda files beside links to their .gcno files, for gcov, lcov and gcovr.
+    /// Run each FILE once more, without a trace, and write its .gcda files to DIR/NAME, with links
+    /// to their .gcno files, for gcov, lcov and gcovr
+    #[arg(long, value_name = "DIR", conflicts_with = "no_coverage", help_heading = "Output")]
     pub gcda: Option<PathBuf>,
     /// Run each FILE once more, without a trace, and print how many of the target's lines,
-    /// functions and branches all of them cover together (with --json, as last object of the
-    /// array).
+    /// functions and branches the files cover together (with --json, as the last object of the
+    /// array)
+    #[arg(long, conflicts_with = "no_coverage", help_heading = "Output")]
     pub totals: bool,
-    /// Do without coverage, and so without an instrumented solver.
+    /// Do not measure coverage; no instrumented solver is needed
+    #[arg(long)]
     pub no_coverage: bool,
-    /// Scripts to evaluate at once.
+    /// Scripts to evaluate at once
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>,
+        help_heading = "Limits"
+    )]
     pub jobs: NonZeroUsize,
-    /// A file with more solver profiles.
+    /// The random seed of the target [default: its own]
+    #[arg(long, value_name = "N", help_heading = "Solvers")]
+    pub seed: Option<u32>,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
 }
 
@@ -246,7 +277,7 @@ fn bred_script(id: u32, file: &Path, script: &Script) -> Arc<BredScript> {
 fn evaluator(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Evaluator> {
     let cache = Cache::locate()?;
     let profiles = known_profiles(args.profiles.as_deref(), &cache)?;
-    let target = find_working(&args.target, &profiles, &cache, interrupt)?;
+    let target = find_working(&args.target.seeded(args.seed), &profiles, &cache, interrupt)?;
     let reference = find_working(&args.reference, &profiles, &cache, interrupt)?;
     let solver = match &args.instrumented {
         _ if args.no_coverage => None,

@@ -11,22 +11,23 @@ use super::input::read;
 use super::users_script::Reader;
 use crate::defects::explain::explainer::{Explainer, Limits, Observed};
 use crate::defects::explain::{
-    Contrast, Explanation, FLAME_GRAPH, Instantiations, Location, Sampler,
+    Contrast, FLAME_GRAPH, Growth, Instantiations, Location, Sampler, WhereTime,
 };
 use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
-use crate::defects::reports::explanation::where_time_goes;
+use crate::defects::reports::explanation::{how_it_grows, where_time_goes};
 use crate::defects::reports::growth::{GrowthReport, PROGRAM};
 use crate::report;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_solvers::solver::provision::{Cache, find_working, known_profiles};
-use msf_support::duration::format_duration;
+use msf_support::duration::{format_duration, parse_duration};
 use msf_support::failure::NotWritten;
 use msf_support::note;
+use msf_support::number::positive;
 use msf_support::storage::write_atomically;
 
 /// CPU time for which stacks are sampled, unless the limit is shorter.
@@ -37,41 +38,88 @@ const FIRST_RUNS: u32 = 3;
 /// The explanation as Markdown, in the folder of the results.
 pub(crate) const EXPLANATION: &str = "explanation.md";
 
-/// What an explanation is asked for.
-#[derive(Clone, Debug)]
+// No doc comment: it would replace the description of the subcommand.
+#[derive(Clone, Debug, clap::Args)]
 pub(crate) struct ExplainRequest {
-    /// The script that is slow for the target.
+    /// The script that is slow for the target
+    #[arg(value_name = "FILE")]
     pub file: PathBuf,
-    /// The solver that is slow, as "NAME OPTION…" or "NAME@VERSION OPTION…".
+    /// The solver that is slow: "NAME OPTION…", "NAME@VERSION OPTION…", or an executable,
+    /// "./build/z3 like=NAME"
+    #[arg(long, value_name = "SOLVER", default_value = "z3str3", help_heading = "Solvers")]
     pub target: SolverSpec,
-    /// The solver that is fast.
+    /// The solver that is fast
+    #[arg(long, value_name = "SOLVER", default_value = "cvc4", help_heading = "Solvers")]
     pub reference: SolverSpec,
-    /// A script much like FILE that is fast for the target: counts are compared with its; default:
-    /// counts alone.
+    /// A similar script that is fast for the target; its counts are the baseline [default: none]
+    #[arg(long, value_name = "FILE")]
     pub against: Option<PathBuf>,
-    /// The instrumented build of the target; default: NAME-gcov at the target's version, if it is
-    /// there.
+    /// The instrumented build of the target [default: NAME-gcov at the target's version, if it is
+    /// installed]
+    #[arg(long, value_name = "SOLVER", help_heading = "Solvers")]
     pub instrumented: Option<SolverSpec>,
-    /// CPU time of each run on FILE and its scaled copies.
+    /// CPU time of each solver run on FILE and on its scaled copies
+    #[arg(
+        long,
+        value_name = "TIME",
+        default_value = "5s",
+        value_parser = parse_duration,
+        help_heading = "Limits"
+    )]
     pub limit: Duration,
-    /// CPU time of each run that counts lines.
+    /// CPU time of each solver run that counts lines
+    #[arg(
+        long,
+        value_name = "TIME",
+        default_value = "5s",
+        value_parser = parse_duration,
+        help_heading = "Limits"
+    )]
     pub observe_limit: Duration,
-    /// The target's own limit of those runs, in its own units (Z3: rlimit), so that counts are the
-    /// same each time; default: none, because such a limit may come long before the time goes.
+    /// A resource limit for those runs, in the target's own units (Z3: rlimit). It makes counts
+    /// repeatable, but may end a run early; 0 for none
+    #[arg(long, value_name = "N", default_value_t = 0, help_heading = "Limits")]
     pub observe_soft_limit: u64,
-    /// CPU time of all runs together.
+    /// CPU time of all solver runs together
+    #[arg(
+        long,
+        value_name = "TIME",
+        default_value = "60s",
+        value_parser = parse_duration,
+        help_heading = "Limits"
+    )]
     pub budget: Duration,
-    /// Dimensions to measure at once.
+    /// Dimensions to measure at once
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>,
+        help_heading = "Limits"
+    )]
     pub jobs: NonZeroUsize,
-    /// A file with more solver profiles.
+    /// The random seed of the target [default: its own]
+    #[arg(long, value_name = "N", help_heading = "Solvers")]
+    pub seed: Option<u32>,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
-    /// Write explanation.md, flamegraph.svg, growth.svg and growth.csv in this folder.
+    /// Write explanation.md, flamegraph.svg, growth.svg and growth.csv to this folder
+    #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
 }
 
-/// An explanation, and where the solver is stuck.
+impl ExplainRequest {
+    pub(crate) fn seeded_target(&self) -> SolverSpec {
+        self.target.seeded(self.seed)
+    }
+}
+
+/// Where the solver is stuck, where its time goes, and how that time grows.
 pub(crate) struct Explained {
-    explanation: Explanation,
+    where_time_goes: WhereTime,
+    growth: Growth,
     location: Location,
     against: Option<Contrast>,
     quantifiers: Option<Instantiations>,
@@ -85,19 +133,21 @@ impl Explained {
             self.against.as_ref().map(Contrast::markdown),
             self.quantifiers.as_ref().map(Instantiations::markdown),
         ];
-        let Explanation { where_time_goes: place, growth } = &self.explanation;
-        let of_template = |template: &GrowthReport| {
-            let law = template.markdown(&growth.target, &growth.reference);
-            format!("{}\n## How it grows\n\n{law}", where_time_goes(place))
+        let growth = match &self.template {
+            Some(template) => {
+                let law = template.markdown(&self.growth.target, &self.growth.reference);
+                format!("## How it grows\n\n{law}")
+            }
+            None => how_it_grows(&self.growth),
         };
-        let last = self.template.as_ref().map_or_else(|| self.explanation.markdown(), of_template);
 
-        let sections = further.into_iter().flatten().chain([last]);
+        let sections =
+            further.into_iter().flatten().chain([where_time_goes(&self.where_time_goes), growth]);
         sections.fold(self.location.markdown(has_graph), |all, section| format!("{all}\n{section}"))
     }
 
     fn write(&self, folder: &Path) -> anyhow::Result<()> {
-        let growth = &self.explanation.growth;
+        let growth = &self.growth;
         if let Some(template) = &self.template {
             report::write_growth_of_template(
                 template,
@@ -116,10 +166,9 @@ impl Explained {
     }
 
     pub(crate) fn json(&self) -> serde_json::Result<String> {
-        let Explanation { where_time_goes, growth } = &self.explanation;
         let json = serde_json::json!({
-            "where_time_goes": where_time_goes,
-            "growth": growth,
+            "where_time_goes": self.where_time_goes,
+            "growth": self.growth,
             "stuck": self.location.json(),
             "against": self.against,
             "quantifiers": self.quantifiers,
@@ -154,9 +203,9 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let log = RunLog::default();
     let judge = Judge::new(interrupt).with_log(&log);
 
-    let reader =
-        Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), interrupt)
-            .with_judge(judge);
+    let spec = args.seeded_target();
+    let reader = Reader::new(std::slice::from_ref(&spec), args.profiles.as_deref(), interrupt)
+        .with_judge(judge);
     let script = reader.slow_part(&args.file, &read(&args.file)?, args.limit)?;
     let relative =
         args.against.as_deref().map(|file| reader.whole(file, &read(file)?)).transpose()?;
@@ -169,7 +218,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
 
     let cache = Cache::locate()?;
     let profiles = known_profiles(args.profiles.as_deref(), &cache)?;
-    let target = find_working(&args.target, &profiles, &cache, interrupt)?;
+    let target = find_working(&spec, &profiles, &cache, interrupt)?;
     let reference =
         InstalledProver::new(find_working(&args.reference, &profiles, &cache, interrupt)?);
     let prover = InstalledProver::new(target.clone());
@@ -213,9 +262,8 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         explainer.growth(&script, &prover, &reference, &pool, judge)?
     };
 
-    let explanation = Explanation { where_time_goes, growth };
     let template = growing.and_then(|it| GrowthReport::of(&it, target.profile.dialect));
-    let explained = Explained { explanation, location, against, quantifiers, template };
+    let explained = Explained { where_time_goes, growth, location, against, quantifiers, template };
     args.out.iter().try_for_each(|folder| explained.write(folder))?;
     Ok(explained)
 }

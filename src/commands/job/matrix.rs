@@ -24,29 +24,53 @@ use msf_smt::smtlib::dialect::Dialect;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_solvers::solver::provision::{Cache, known_profiles};
+use msf_support::duration::parse_duration;
+use msf_support::number::positive;
 use msf_support::storage::{Row, Table, internal_errors, names, write_atomically};
 
-/// What a matrix is asked for.
-#[derive(Clone, Debug)]
+// No doc comment: it would replace the description of the subcommand.
+#[derive(Clone, Debug, clap::Args)]
 pub(crate) struct MatrixRequest {
-    /// Scripts, folders of scripts, run directories or hunts (of these the defects, reduced where
-    /// they have been).
+    /// Scripts, folders of scripts, run directories or hunts (their defects, reduced if possible)
+    #[arg(value_name = "DEFECT", required = true)]
     pub defects: Vec<PathBuf>,
-    /// A solver, as "NAME@VERSION OPTION…"; repeat it, from old to new.
+    /// A solver: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of an executable; repeat it,
+    /// from old to new
+    #[arg(long = "solver", value_name = "SOLVER", required = true, help_heading = "Solvers")]
     pub solvers: Vec<SolverSpec>,
-    /// Judge answers and models, as `hunt` does, instead of the time: a solver is bad if it is
-    /// wrong or crashes. The assignment.smt2 of a hunt's finding shows that its script is
-    /// satisfiable.
+    /// Check answers and models, as `hunt` does, instead of times. A solver fails if it is wrong or
+    /// crashes. A finding's assignment.smt2 shows that its script is satisfiable
+    #[arg(long)]
     pub answers: bool,
-    /// CPU time of each run.
+    /// CPU time of each solver run
+    #[arg(
+        long,
+        value_name = "TIME",
+        default_value = "5s",
+        value_parser = parse_duration,
+        help_heading = "Limits"
+    )]
     pub limit: Duration,
-    /// Runs at once.
+    /// Runs at once
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>,
+        help_heading = "Limits"
+    )]
     pub jobs: NonZeroUsize,
     /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png),
-    /// how many defects each solver has (releases.csv, .svg, .png), and each run as it ends, with
-    /// --answers all of a script together (runs.csv).
+    /// the number of defects of each solver (releases.csv, .svg, .png), and each run as it ends
+    /// (runs.csv; with --answers, script by script)
+    #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
-    /// A file with more solver profiles.
+    /// The random seed of each solver [default: its own]
+    #[arg(long, value_name = "N", help_heading = "Solvers")]
+    pub seed: Option<u32>,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
 }
 
@@ -101,14 +125,15 @@ pub(super) struct Prepared {
 
 /// Reads the scripts, makes the folder of the results, and gets the solvers.
 pub(super) fn prepared(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Prepared> {
-    refuse_twice(args.solvers.iter().map(ToString::to_string))?;
+    let solvers: Vec<_> = args.solvers.iter().map(|solver| solver.seeded(args.seed)).collect();
+    refuse_twice(solvers.iter().map(ToString::to_string))?;
     let (subjects, left_out) =
-        read_all(args, &Reader::new(&args.solvers, args.profiles.as_deref(), interrupt))?;
+        read_all(args, &Reader::new(&solvers, args.profiles.as_deref(), interrupt))?;
     if let Some(folder) = &args.out {
         new_folder(folder)?;
     }
     let profiles = known_profiles(args.profiles.as_deref(), &Cache::locate()?)?;
-    let provers = provers(&args.solvers, &profiles, interrupt)?;
+    let provers = provers(&solvers, &profiles, interrupt)?;
     refuse_twice(provers.iter().map(|prover| prover.name().to_owned()))?;
     Ok(Prepared { subjects, left_out, provers })
 }
@@ -262,6 +287,7 @@ mod tests {
             limit: Duration::ZERO,
             jobs: NonZeroUsize::MIN,
             out: Some(folder.path().to_owned()),
+            seed: None,
             profiles: None,
         };
         let script = Script::read("(check-sat)\n");

@@ -1,6 +1,7 @@
 //! Eq. 3 of the paper for the traces of two scripts, or for two trace files.
 
 use std::io::{Read, Write};
+use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -21,31 +22,50 @@ use msf_solvers::solver::provision::{Cache, find, known_profiles, self_test};
 use msf_solvers::trace::{
     Comparison, LineTexts, Trace, TraceLines, read_trace_and_texts, share, side_by_side,
 };
-use msf_support::duration::format_duration;
-use msf_support::number::counted;
+use msf_support::duration::{format_duration, parse_duration};
+use msf_support::number::{counted, positive};
 use msf_support::stderr::say;
 
-/// What is asked of two traces.
-#[derive(Clone, Debug)]
+// No doc comment: it would replace the description of the subcommand.
+#[derive(Clone, Debug, clap::Args)]
 pub(crate) struct SimilarityRequest {
-    /// A script, or a trace log.
+    /// A script, or a trace log; - is standard input
+    #[arg(value_name = "A")]
     pub first: PathBuf,
-    /// Another of the same kind.
+    /// A second script or trace log, of the same kind as the first
+    #[arg(value_name = "B")]
     pub second: PathBuf,
-    /// The solver whose traces are compared, as "NAME OPTION…" or "NAME@VERSION OPTION…".
+    /// The solver whose traces are compared: "NAME OPTION…", "NAME@VERSION OPTION…", or the path of
+    /// an executable, "./build/z3 [like=NAME]"
+    #[arg(long, value_name = "SOLVER", default_value = "z3str3")]
     pub target: SolverSpec,
-    /// CPU time of each run.
+    /// CPU time of each solver run
+    #[arg(long, value_name = "TIME", default_value = "5s", value_parser = parse_duration)]
     pub limit: Duration,
-    /// Compare lines without the numbers of ids.
+    /// Scripts to run at once; --diff runs one at a time
+    #[arg(
+        long,
+        short,
+        value_name = "N",
+        default_value = "1",
+        value_parser = positive::<NonZeroUsize>
+    )]
+    pub jobs: NonZeroUsize,
+    /// Ignore the numbers in identifiers when comparing lines
+    #[arg(long)]
     pub ids: bool,
-    /// A file with more solver profiles.
+    /// The random seed of the target [default: its own]
+    #[arg(long, value_name = "N")]
+    pub seed: Option<u32>,
+    /// A file with more solver profiles
+    #[arg(long, value_name = "FILE")]
     pub profiles: Option<PathBuf>,
-    /// Compare the first N lines of each trace only.
+    /// Compare the first N lines of each trace only
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     pub max_lines: Option<u64>,
-    /// Print both traces side by side, with common lines marked (`=`), as wide as the terminal.
+    /// Print both traces side by side, with common lines marked (`=`), as wide as the terminal
+    #[arg(long, conflicts_with = "json")]
     pub diff: bool,
-    /// Whether both scripts run at once. Not with `diff`, whose texts are collected in one table.
-    pub at_once: bool,
 }
 
 /// Seconds that a user waits without being told.
@@ -127,6 +147,7 @@ pub(crate) fn traces(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow:
         return tracer.read_both(|file| tracer.trace(file, None));
     }
 
+    // The texts of both are collected in one table, so the scripts cannot run at once.
     let mut texts = LineTexts::default();
     let first = tracer.trace(&args.first, Some(&mut texts))?;
     let second = tracer.trace(&args.second, Some(&mut texts))?;
@@ -172,8 +193,8 @@ impl<'a> Tracer<'a> {
         &self,
         read: impl Fn(&Path) -> anyhow::Result<Trace> + Sync,
     ) -> anyhow::Result<Traces> {
-        let SimilarityRequest { first, second, at_once, .. } = self.request;
-        if *at_once {
+        let SimilarityRequest { first, second, jobs, .. } = self.request;
+        if jobs.get() > 1 {
             let (first, second) = rayon::join(|| read(first), || read(second));
             return Ok(Traces { first: first?, second: second?, texts: None });
         }
@@ -222,7 +243,7 @@ impl<'a> Tracer<'a> {
 fn find_target(request: &SimilarityRequest) -> anyhow::Result<Solver> {
     let cache = Cache::locate()?;
     let profiles = known_profiles(request.profiles.as_deref(), &cache)?;
-    let target = find(&request.target, &profiles, &cache)?;
+    let target = find(&request.target.seeded(request.seed), &profiles, &cache)?;
     if target.profile.trace.is_empty() {
         bail!("{} writes no traces", target.spec);
     }
@@ -339,7 +360,8 @@ mod tests {
         std::fs::write(&a, first)?;
         std::fs::write(&b, second)?;
         Ok(SimilarityRequest {
-            at_once: false,
+            jobs: NonZeroUsize::MIN,
+            seed: None,
             first: a,
             second: b,
             target: SolverSpec::parse("z3str3")?,
@@ -355,12 +377,13 @@ mod tests {
     fn names_are_as_similar_when_both_traces_are_read_at_once() {
         let folder = tempfile::tempdir().unwrap();
         let args = request(folder.path(), "[mk-app] #1 and\n", "[mk-app] #2 not\n").unwrap();
-        let similarity = |at_once| {
-            let args = SimilarityRequest { at_once, ..args.clone() };
+        let similarity = |jobs| {
+            let jobs = NonZeroUsize::new(jobs).unwrap();
+            let args = SimilarityRequest { jobs, ..args.clone() };
             names(&args, &Interrupt::new()).unwrap().compare().row.similarity
         };
-        assert!(similarity(true) < 1.0);
-        assert_eq!(similarity(true), similarity(false));
+        assert!(similarity(2) < 1.0);
+        assert_eq!(similarity(2), similarity(1));
     }
 
     #[test]

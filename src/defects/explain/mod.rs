@@ -49,12 +49,3 @@ pub(crate) enum WhereTime {
         reason: String,
     },
 }
-
-/// Both answers for one defect.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Explanation {
-    /// Where the time goes.
-    pub where_time_goes: WhereTime,
-    /// How it grows.
-    pub growth: Growth,
-}

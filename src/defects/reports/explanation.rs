@@ -4,17 +4,9 @@ use std::fmt::Write;
 
 use crate::defects::explain::growth::NOISE_SECONDS;
 use crate::defects::explain::{
-    Along, Explanation, Fit, Form, Growth, Hot, HotFunction, Law, Measured, Ranking, RunTotals,
-    WhereTime,
+    Along, Fit, Form, Growth, Hot, HotFunction, Law, Measured, Ranking, RunTotals, WhereTime,
 };
 use msf_support::markdown::{Table, cell};
-
-impl Explanation {
-    /// The two sections.
-    pub(crate) fn markdown(&self) -> String {
-        format!("{}\n{}", where_time_goes(&self.where_time_goes), how_it_grows(&self.growth))
-    }
-}
 
 /// The section "Where the time goes".
 pub(crate) fn where_time_goes(place: &WhereTime) -> String {
