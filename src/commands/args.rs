@@ -85,9 +85,6 @@ impl CommandLine {
     }
 
     /// Reads the arguments of this process.
-    ///
-    /// # Errors
-    /// What to tell the user: a mistake, or the help that was asked for.
     pub(crate) fn try_parse() -> Result<Self, clap::Error> {
         let matches = Self::command().try_get_matches()?;
         let executor =
@@ -97,9 +94,6 @@ impl CommandLine {
     }
 
     /// Does it.
-    ///
-    /// # Errors
-    /// Those of the subcommand.
     pub(crate) fn run(
         &self,
         interrupt: &Interrupt,

@@ -106,9 +106,6 @@ impl Part {
 
 /// The path itself, or the results and scripts below an experiment or another folder, in the order
 /// of their names. No part lies in another.
-///
-/// # Errors
-/// A folder that cannot be read, or that has a newer format.
 pub(crate) fn parts_at(path: &Path) -> anyhow::Result<Vec<Part>> {
     version::check(path)?;
     match PathKind::of(path) {

@@ -37,9 +37,6 @@ pub(crate) fn with_text_of(path: &Path) -> Option<&'static str> {
 
 /// The file of the built-in experiment `name`. The files are laid into the cache, where the plan
 /// can name its seeds for every later process, on a cluster too.
-///
-/// # Errors
-/// There is no cache, or it cannot be written.
 pub(crate) fn file(name: &str) -> anyhow::Result<PathBuf> {
     let folder = Cache::locate()?.folder().join("experiments");
     let not_written = |source| NotWritten { path: folder.clone(), source };

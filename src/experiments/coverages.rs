@@ -87,9 +87,6 @@ pub(crate) struct CoverageConfig {
 
 impl Coverages {
     /// What is run.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Coverage`] if a key is missing or out of range.
     pub(crate) fn config(&self) -> Result<CoverageConfig, ExperimentError> {
         let wrong = |reason: &str| ExperimentError::Coverage { reason: reason.to_owned() };
         let settings = self.settings.clone();

@@ -96,9 +96,6 @@ impl ExperimentFolder {
     }
 
     /// How far a task is.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Record`] if its run directory cannot be read.
     pub(crate) fn state_of(&self, task: &Task<'_>) -> Result<TaskState, ExperimentError> {
         let root = self.run_of(task);
         version::check(&root)?;

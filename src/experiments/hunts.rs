@@ -264,9 +264,6 @@ pub(crate) enum ReducerChoice {
 
 impl Hunts {
     /// How the runs of an arm hunt.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Hunt`] if a key is out of range.
     pub(crate) fn config_of(&self, arm: &Arm) -> Result<HuntConfig, ExperimentError> {
         resolved(self.settings_of(arm))
             .map_err(|reason| ExperimentError::Hunt { arm: arm.name.clone(), reason })

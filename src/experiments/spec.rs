@@ -100,10 +100,6 @@ fn first_seed() -> u64 {
 
 impl Spec {
     /// Reads and checks a spec.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Read`]; [`ExperimentError::Parse`] with line and column;
-    /// [`ExperimentError::Spec`].
     pub(crate) fn read(path: &Path) -> Result<Self, ExperimentError> {
         Document::read(path, Spec::of)
     }

@@ -74,9 +74,6 @@ impl TaskState {
 
     /// Reads the state of the run in `root`, whose result set is to be measured at `measure_limit`,
     /// and whose candidates are to be triaged if `triages`.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Record`] if what is there cannot be read.
     pub(crate) fn of(
         root: &Path,
         measure_limit: Duration,

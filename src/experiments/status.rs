@@ -51,9 +51,6 @@ struct Row {
 }
 
 /// Where an experiment stands, in a table for people, or as JSON with every run.
-///
-/// # Errors
-/// A run directory that cannot be read.
 pub(crate) fn status(
     folder: &ExperimentFolder,
     queue: Option<&Queue>,

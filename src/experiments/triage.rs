@@ -56,9 +56,6 @@ impl TriageSettings {
     }
 
     /// Checks them for a search that stops so, with this limit for each of its timings.
-    ///
-    /// # Errors
-    /// What is wrong.
     pub(super) fn check(&self, stop: &Stop, limit: Duration) -> Result<(), String> {
         if self.confirm_limit.is_some_and(|confirm| confirm < limit) {
             return Err("`confirm-limit` of `triage` is below the `limit` of the search, and so \

@@ -16,9 +16,6 @@ use msf_solvers::solver::process::{Breakpoints, Interrupt, Limits};
 const TRIAL_SECONDS: f64 = 20.0;
 
 /// The map and the breakpoints of a target that screens. `other_build` is compared with it.
-///
-/// # Errors
-/// Why the target has no block coverage.
 pub(crate) fn cover(
     target: &Solver,
     other_build: Option<&Solver>,

@@ -343,9 +343,6 @@ impl RunConfig {
     }
 
     /// The TOML of `config.toml`.
-    ///
-    /// # Errors
-    /// The serialiser's, for paths that are not UTF-8.
     pub(crate) fn to_toml(&self) -> Result<String, toml::ser::Error> {
         toml::to_string_pretty(&RunOptions::from(self))
     }

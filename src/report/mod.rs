@@ -50,10 +50,6 @@ pub(crate) struct Written {
 
 /// Reports on run directories and experiments: writes `report.html` and `plots/` in `out`, over
 /// those of an earlier report. The same records give the same bytes.
-///
-/// # Errors
-/// [`ReportError`] if a folder is neither a run nor an experiment, a file in it is damaged, or the
-/// report cannot be written.
 pub(crate) fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportError> {
     let study = Study::read(folders)?;
     let plots = Plots::of(&study);
@@ -84,9 +80,6 @@ pub(crate) fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportEr
 
 /// Writes the heat map of a matrix in `out`, which is made if it does not exist, and how many
 /// defects each solver has: `matrix` and `releases`, each as `.svg`, `.png` and `.csv`.
-///
-/// # Errors
-/// [`ReportError`] if it cannot be drawn or written.
 pub(crate) fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportError> {
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
     write_figure(&plots::heat_map::heat_map(matrix), out)?;
@@ -109,9 +102,6 @@ pub(crate) fn write_comparison(compared: &Compared, out: &Path) -> Result<(), Re
 
 /// Writes `growth.svg` and `growth.csv` in `out`, which is made if it does not exist; no drawing if
 /// there is nothing to draw.
-///
-/// # Errors
-/// [`ReportError::Record`] if a file cannot be written.
 pub(crate) fn write_growth(growth: &Growth, out: &Path) -> Result<(), ReportError> {
     write_growth_figure(&plots::growth::figure(growth), out)
 }

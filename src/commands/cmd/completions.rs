@@ -23,9 +23,6 @@ pub(crate) struct Args {
 }
 
 /// Prints them.
-///
-/// # Errors
-/// When `output` cannot be written to.
 pub(crate) fn run(args: &Args, command: &Command, output: &mut dyn Write) -> anyhow::Result<()> {
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut command.clone(), command.get_name(), &mut script);

@@ -41,10 +41,6 @@ pub(crate) struct Args {
 }
 
 /// Converts the file.
-///
-/// # Errors
-/// A file that cannot be read or written, text that is no SMT-LIB, or what the dialect cannot
-/// spell.
 pub(crate) fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     load_theories(&args.theory)?;
     for_each_script(&args.file, args.out.as_deref(), |file, out| convert(args, file, out, output))?;

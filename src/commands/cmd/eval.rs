@@ -20,9 +20,6 @@ pub(crate) struct Args {
 }
 
 /// Evaluates the assertions of a file.
-///
-/// # Errors
-/// A file that cannot be read, or that is no script or no model.
 pub(crate) fn run(args: &Args, verbose: u8, out: &mut dyn Write) -> anyhow::Result<()> {
     let request = &args.request;
     let report = match &request.model {

@@ -188,9 +188,6 @@ fn latest(is_meant: impl Fn(&ExperimentFolder) -> bool) -> Option<PathBuf> {
 }
 
 /// Does what `args` ask; results go to `output`.
-///
-/// # Errors
-/// Bad input, a missing solver, results that cannot be written.
 pub(crate) fn run(
     args: &ExperimentArgs,
     interrupt: &Interrupt,

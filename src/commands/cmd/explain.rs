@@ -28,10 +28,6 @@ pub(crate) struct ExplainArgs {
 }
 
 /// Explains, and prints to `output`.
-///
-/// # Errors
-/// When a file is not a sound script or the target does not take it, a solver is missing, a result
-/// cannot be written, or the user interrupts.
 pub(crate) fn run(
     args: &ExplainArgs,
     interrupt: &Interrupt,

@@ -143,11 +143,6 @@ impl StringsArgs {
 }
 
 /// Runs the verb.
-///
-/// # Errors
-/// An unknown kind, parameters that do not fit together, a folder that is not empty (all the user's
-/// fault), or scripts that cannot be written
-/// ([`OutputError`](crate::commands::job::destination::OutputError) inside).
 pub(crate) fn run(args: &Args) -> anyhow::Result<()> {
     write_all(args)?;
     close_scripts(args.batch.out.as_deref());

@@ -28,9 +28,6 @@ pub(crate) struct Args {
 }
 
 /// Writes them and prints the folder.
-///
-/// # Errors
-/// [`NotWritten`] for the folder, or when `output` cannot be written to.
 pub(crate) fn run(args: &Args, command: &Command, output: &mut dyn Write) -> anyhow::Result<()> {
     let Args { folder } = args;
     let written =

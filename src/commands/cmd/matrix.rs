@@ -80,10 +80,6 @@ impl MatrixArgs {
 }
 
 /// Runs all on all, and prints the table to `output`: after an interrupt that of what is finished.
-///
-/// # Errors
-/// No script that can be read, a solver that is named twice or cannot be got, or a result that
-/// cannot be written.
 pub(crate) fn run(
     args: &MatrixArgs,
     interrupt: &Interrupt,

@@ -121,11 +121,6 @@ impl Strategy {
 
 /// Runs the verb. A mutant stays within the operators that the file uses, or that Z3 4.8.10 and
 /// CVC4 1.6 (the standard, for a file of SMT-LIB 2.6) accept in its logic.
-///
-/// # Errors
-/// An unknown strategy, a file that cannot be read or parsed or that nothing applies to, a folder
-/// that is not empty (all the user's fault), or mutants that cannot be written
-/// ([`OutputError`](crate::commands::job::destination::OutputError) inside).
 pub(crate) fn run(args: &Args) -> anyhow::Result<()> {
     let input = args.strategy.input()?;
     let batch = &args.batch;

@@ -50,10 +50,6 @@ struct Missing<'a> {
 }
 
 /// Writes the report, and to `output` where it is.
-///
-/// # Errors
-/// When a DIR is neither a run nor an experiment or is damaged, several are given without `--out`,
-/// or the report cannot be written.
 pub(crate) fn run(args: &ReportArgs, output: &mut dyn Write) -> anyhow::Result<()> {
     let out = match (&args.out, args.folders.as_slice()) {
         (Some(out), _) => out.clone(),

@@ -85,10 +85,6 @@ impl From<&Solver> for Row {
 
 /// Gets every solver that is asked for, and prints to `output` what it has got. A solver that
 /// cannot be got does not keep the others from being got.
-///
-/// # Errors
-/// The first solver's error, a `ProvisionError` unless the profiles cannot be read or `output` not
-/// be written.
 pub(crate) fn run(
     args: &SetupArgs,
     interrupt: &Interrupt,

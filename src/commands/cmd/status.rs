@@ -26,9 +26,6 @@ pub(crate) struct StatusArgs {
 }
 
 /// Prints the status to `output`.
-///
-/// # Errors
-/// When a DIR holds no run and no hunt, or what it holds is damaged.
 pub(crate) fn run(args: &StatusArgs, output: &mut dyn Write) -> anyhow::Result<()> {
     output
         .write_all(page_of(&args.folders, args.json)?.as_bytes())

@@ -162,9 +162,6 @@ fn next(request: &TriageRequest, list: &List) -> Option<Offer> {
 }
 
 /// Triages the scripts, and prints the list of defects to `output`.
-///
-/// # Errors
-/// An input that cannot be read, a solver that is missing, or a result that cannot be written.
 pub(crate) fn run(
     args: &TriageArgs,
     interrupt: &Interrupt,

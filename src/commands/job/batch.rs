@@ -41,9 +41,6 @@ impl Batch {
     /// Makes the scripts with `make`, which appends the text of the script with a number, from 1,
     /// and writes them where the user wants them. `workspace` gives working memory, which serves
     /// several scripts of one thread.
-    ///
-    /// # Errors
-    /// Those of `make`, a folder that is not empty, and of writing.
     pub(crate) fn write<W>(
         &self,
         workspace: impl Fn() -> W + Sync,
@@ -53,9 +50,6 @@ impl Batch {
     }
 
     /// As [`Self::write`], but `count` scripts.
-    ///
-    /// # Errors
-    /// Those of [`Self::write`].
     pub(crate) fn write_only<W>(
         &self,
         count: usize,

@@ -23,9 +23,6 @@ pub(crate) enum OutputError {
 }
 
 /// Writes one script to the file that the user names for it.
-///
-/// # Errors
-/// [`NotWritten`] (exit code 4).
 pub(crate) fn write_one(path: &Path, text: &str) -> Result<(), NotWritten> {
     fs::write(path, text).map_err(|source| NotWritten { path: path.to_owned(), source })
 }
@@ -95,9 +92,6 @@ pub(crate) enum Destination {
 impl Destination {
     /// A destination for `count` scripts: `folder`, which is made if it does not exist, or standard
     /// output.
-    ///
-    /// # Errors
-    /// [`OutputError`] if the folder is not empty or cannot be made.
     pub(crate) fn open(folder: Option<&Path>, count: usize) -> Result<Destination, OutputError> {
         let Some(folder) = folder else { return Ok(Destination::StandardOutput) };
         let failed = |source| NotWritten { path: folder.to_path_buf(), source };

@@ -83,9 +83,6 @@ struct Argument {
 const MOST_ATOMS: usize = 20;
 
 /// Evaluates the assertions of a file under the `model`: what is printed of them.
-///
-/// # Errors
-/// A file that cannot be read, or that is no script or no model.
 pub(crate) fn run(
     args: &EvalRequest,
     model: &Path,
@@ -167,9 +164,6 @@ pub(crate) fn run(
 }
 
 /// Searches for a small model of a file: what is printed of it.
-///
-/// # Errors
-/// A file that cannot be read, or that is no script.
 pub(crate) fn search(file: &Path, theories: &[PathBuf]) -> anyhow::Result<Vec<u8>> {
     load_theories(theories)?;
     let script = parse_file(file, &read(file)?, None)?;

@@ -193,10 +193,6 @@ fn fit_to_budget(args: &ExplainRequest) -> ExplainRequest {
 }
 
 /// Explains, and writes what is drawn into the folder that is asked for.
-///
-/// # Errors
-/// When a file is not a sound script or the target does not take it, a solver is missing, a result
-/// cannot be written, or the user interrupts.
 pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow::Result<Explained> {
     let args = &fit_to_budget(args);
     let interrupt = &interrupt.with_budget(None);

@@ -66,9 +66,6 @@ pub(crate) fn scope_of(root: &Path) -> Scope {
 }
 
 /// Runs the search, then what comes after it; a replay is the search alone.
-///
-/// # Errors
-/// When the user asks for what cannot be had, a solver is missing, or results cannot be written.
 pub(crate) fn run<'a>(
     course: impl FnOnce() -> anyhow::Result<Course<'a>>,
     after: &Afterwards<'_>,

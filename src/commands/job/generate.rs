@@ -29,9 +29,6 @@ pub(crate) fn fragment(dialect: Dialect) -> Fragment {
 }
 
 /// Writes scripts of a generator.
-///
-/// # Errors
-/// A folder that is not empty, or scripts that cannot be written.
 pub(crate) fn write(
     batch: &Batch,
     dialect: Dialect,
@@ -46,9 +43,6 @@ pub(crate) fn write(
 
 /// Writes scripts of the general generator. No solver is asked what it reads, so they may have any
 /// solver's extensions.
-///
-/// # Errors
-/// As [`write()`]; a dialect that has no such scripts.
 pub(crate) fn write_general(
     batch: &Batch,
     dialect: Dialect,
@@ -77,9 +71,6 @@ pub(crate) fn write_general(
 
 /// Writes the first scripts of the smallest-first source in which none of the `known` patterns
 /// occurs.
-///
-/// # Errors
-/// As [`write()`]; patterns that cannot be read, or that occur in nearly all scripts.
 pub(crate) fn write_small(
     batch: &Batch,
     dialect: Dialect,

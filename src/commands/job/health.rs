@@ -36,9 +36,6 @@ pub(crate) struct SolverList {
 impl SolverList {
     /// Each installed one of these, or, without any, of all that are known, solves a small script,
     /// to show that it works.
-    ///
-    /// # Errors
-    /// When a solver is unknown, or the profiles cannot be read; a broken solver is a row.
     pub(crate) fn of(
         wanted: &[SolverSpec],
         profiles: Option<&Path>,

@@ -164,9 +164,6 @@ impl Begun {
 
 /// Hunts, and keeps what is found as it comes, until the deadline at the latest; `Err` inside is
 /// what ended the hunt before its time, and what was found before stands.
-///
-/// # Errors
-/// A result that cannot be written.
 pub(in crate::commands::job) fn hunted(
     source: &dyn Source,
     provers: &[&dyn Prover],

@@ -113,9 +113,6 @@ pub(crate) fn read_under_name(file: &Path, name: &str) -> anyhow::Result<String>
 }
 
 /// Reads and sort-checks a script; also says how many bytes it has.
-///
-/// # Errors
-/// When the file cannot be read, or is no sound script.
 pub(crate) fn read_script(file: &Path) -> anyhow::Result<(Script, u64)> {
     let text = read(file)?;
     Ok((parsed(file, &text)?, text.len() as u64))

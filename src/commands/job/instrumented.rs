@@ -32,9 +32,6 @@ fn instrumented_twin(
 }
 
 /// The same, or why there is none and what to do about it.
-///
-/// # Errors
-/// What is wrong with one that is there.
 pub(crate) fn twin_or_reason(
     target: &Solver,
     profiles: &Profiles,

@@ -14,9 +14,6 @@ use crate::defects::store::{Store, import};
 use msf_support::storage::names::REDUCED;
 
 /// Adds what is known at a path to a store.
-///
-/// # Errors
-/// A path that cannot be read, or a damaged record.
 pub(super) fn add_known(store: &mut Store, path: &Path, scope: Scope) -> anyhow::Result<()> {
     let path = whole_record(path);
     if path.is_dir() { add_parts(store, &parts_at(path)?, scope) } else { add_file(store, path) }

@@ -96,10 +96,6 @@ impl Row for RunRow {
 
 /// Runs all on all, and writes the table where it is to go: after an interrupt that of what is
 /// finished.
-///
-/// # Errors
-/// No script that can be read, a solver that is named twice or cannot be got, or a result that
-/// cannot be written.
 pub(crate) fn run(args: &MatrixRequest, interrupt: &Interrupt) -> anyhow::Result<Matrix> {
     let Prepared { subjects, left_out, provers } = prepared(args, interrupt)?;
     let matrix = Matrix { left_out, ..measured(args, &subjects, &provers, interrupt)? };

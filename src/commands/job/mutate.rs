@@ -45,10 +45,6 @@ impl MutateRequest {
 
 /// Writes mutants of the script in `file` that `mutate` makes; it gives `false` if there is nothing
 /// to mutate.
-///
-/// # Errors
-/// A file that cannot be read or parsed, that nothing applies to, or mutants that cannot be
-/// written.
 pub(crate) fn write_mutants(
     request: &MutateRequest,
     mutate: impl Fn(&mut Script, &mut FuzzRng, &Context<'_>) -> bool + Sync,

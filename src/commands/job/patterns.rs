@@ -96,10 +96,6 @@ pub(super) fn patterns_within(paths: &[PathBuf], scope: Scope) -> anyhow::Result
 
 /// What is known at a path: the patterns of a file, or the defects of the runs and triages in a
 /// folder.
-///
-/// # Errors
-/// A path that cannot be read, a file that holds no pattern, or a folder that has neither patterns
-/// nor results.
 pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
     let path = whole_record(path);
     let mut known = KnownAt::default();

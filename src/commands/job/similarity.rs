@@ -137,10 +137,6 @@ impl Compared {
 }
 
 /// Reads two trace files, or runs the target on two scripts.
-///
-/// # Errors
-/// When a file cannot be read, the two are of different kinds, the solver is missing or writes no
-/// traces, or the user interrupts.
 pub(crate) fn traces(args: &SimilarityRequest, interrupt: &Interrupt) -> anyhow::Result<Traces> {
     let tracer = Tracer::new(args, interrupt)?;
     if !args.diff {

@@ -20,9 +20,6 @@ use msf_solvers::solver::provision::{
 
 /// Gets every solver that is asked for. One that cannot be got does not keep the others from being
 /// got: the second value is the first one's error, which has been told.
-///
-/// # Errors
-/// Profiles that cannot be read, a machine that lacks what it takes, or an interrupt.
 pub(crate) fn set_up(
     wanted: &[SolverSpec],
     profiles: Option<&Path>,
@@ -110,9 +107,6 @@ pub(crate) fn verifiers(profiles: &Profiles, cache: &Cache, others: [&Solver; 2]
 }
 
 /// The references of these names: the model search, or a solver as `get` finds it.
-///
-/// # Errors
-/// Those of `get`.
 pub(crate) fn further_references(
     names: &[String],
     get: impl Fn(&str) -> anyhow::Result<Solver>,

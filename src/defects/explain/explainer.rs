@@ -45,9 +45,6 @@ pub(crate) struct Explainer {
 impl Explainer {
     /// Opens the instrumented build that is `named`, which must be there, or that of the target, if
     /// it is there. `observed` ends the runs that count.
-    ///
-    /// # Errors
-    /// When the build that is named is missing, or one that is there is damaged.
     pub(crate) fn open(
         target: &Solver,
         named: Option<&SolverSpec>,
@@ -70,9 +67,6 @@ impl Explainer {
     }
 
     /// Counts, and ranks what grew against `fast`, a relative that the target answers.
-    ///
-    /// # Errors
-    /// When a run cannot be had, or the user interrupted.
     pub(crate) fn where_time_goes(
         &self,
         slow: &Script,
@@ -96,9 +90,6 @@ impl Explainer {
     }
 
     /// Runs scaled copies on target and reference.
-    ///
-    /// # Errors
-    /// When a solver cannot be run, or the user interrupted.
     pub(crate) fn growth(
         &self,
         script: &Script,

@@ -42,9 +42,6 @@ pub(crate) struct Hot {
 /// one, and on the slow script without its assertions, which shows what code is generic; `None`
 /// without an instrumented target, or if the slow run left no counters. `table` holds the functions
 /// of the target's map.
-///
-/// # Errors
-/// [`EvaluateError`] if a run cannot be had, or the user interrupted.
 pub(crate) fn hot(
     observe: &Observe,
     table: &FunctionTable,

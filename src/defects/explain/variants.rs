@@ -60,9 +60,6 @@ fn other_names(script: &Script) -> Script {
 }
 
 /// Runs the target on each form.
-///
-/// # Errors
-/// [`OracleError`] if it could not be run, or the user interrupted.
 pub(crate) fn run(
     script: &Script,
     target: &dyn Prover,

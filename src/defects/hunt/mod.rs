@@ -215,16 +215,10 @@ pub(crate) struct Kept {
 /// Who keeps what a hunt finds.
 pub(crate) trait Keeper<E> {
     /// Keeps a finding of the script at hand; minimising may take what is `left` of the budget.
-    ///
-    /// # Errors
-    /// Those of whoever keeps.
     fn keep(&mut self, found: Found, left: Option<Duration>) -> Result<Kept, E>;
 
     /// All that was kept so far is counted in `state`. What was kept after the last call is found
     /// again by a hunt that goes on from there.
-    ///
-    /// # Errors
-    /// Those of whoever keeps.
     fn settle(&mut self, state: &State) -> Result<(), E>;
 }
 
@@ -233,9 +227,6 @@ pub(crate) trait Keeper<E> {
 /// up to the moment, whatever ends the hunt. An interrupt ends it early, and is no error; it is in
 /// the middle of a step then, and what it was asking is asked again when it goes on. What was asked
 /// together with the finding that ends it is not counted.
-///
-/// # Errors
-/// [`OracleError`] if a solver could not be run, and those of `keeper`.
 pub(crate) fn hunt<E: From<OracleError>>(
     source: &dyn Source,
     provers: &[&dyn Prover],

@@ -69,9 +69,6 @@ impl Trial {
 }
 
 /// Tries a pattern on fresh scripts of a fragment that contain it, [`SAMPLES`] at most.
-///
-/// # Errors
-/// Those of `is_slow`.
 pub(super) fn try_out(
     pattern: &Pattern,
     fragment: &Fragment,
@@ -130,9 +127,6 @@ fn in_logic_of(core: &Script, fragment: &Fragment) -> Fragment {
 
 /// Learns the pattern of a reduced core, which gets this name. Every question is one script for
 /// `is_slow`.
-///
-/// # Errors
-/// Those of `is_slow`.
 pub(crate) fn learn(
     core: &Script,
     name: &str,

@@ -317,9 +317,6 @@ impl Model {
     /// The script with the model asserted: `sat` if and only if the model satisfies it. The values
     /// are read in the dialect of the solver that gave them, so that each verifier gets its own
     /// spelling of the same strings.
-    ///
-    /// # Errors
-    /// A message if the values cannot be read in that dialect.
     pub(crate) fn asserted(&self, script: &Script, dialect: Dialect) -> Result<Script, String> {
         let mut with_values = single_question(script);
         let question = with_values.commands.pop();

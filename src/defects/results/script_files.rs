@@ -77,9 +77,6 @@ fn is_result(path: &Path, homes: &[&str]) -> bool {
 /// The script files at these paths: a script itself (`-` is standard input), the scripts below a
 /// folder, or the defects of a run, triage or hunt. Those that would have one name are called by
 /// their paths.
-///
-/// # Errors
-/// A path that does not exist or cannot be read.
 pub(crate) fn script_files_of(paths: &[impl AsRef<Path>]) -> anyhow::Result<Vec<ScriptFile>> {
     gather(paths, OF_DEFECTS)
 }

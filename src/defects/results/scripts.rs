@@ -20,9 +20,6 @@ pub(crate) fn is_standard_input(file: &Path) -> bool {
 /// The files that a user means by a path, in the order of their names: the file itself, whatever
 /// its name is (`-` is standard input), or all scripts below a folder. Other files there are
 /// counted aloud.
-///
-/// # Errors
-/// A path that does not exist or cannot be read.
 pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
     let unreadable = || format!("cannot read {}", path.display());
     let (file, _) = log::find_origin(path);

@@ -21,10 +21,6 @@ const LEAST_LIMIT: Duration = Duration::from_secs(30);
 
 /// Asks the version without the defect about each script of a hunt that shows a defect of its
 /// kind, and records what it says. An interrupt leaves no record.
-///
-/// # Errors
-/// A solver that cannot be got or run, a script that cannot be read, a record that cannot be
-/// written.
 pub(super) fn ask(
     defect: &Defect,
     outcome: &Outcome,

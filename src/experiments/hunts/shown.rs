@@ -166,9 +166,6 @@ impl Shown {
 
 /// The script in a file of this dialect, without requests to print: a model, say, that the solvers
 /// which are right do not have.
-///
-/// # Errors
-/// A file that cannot be read, or is no script.
 pub(super) fn read(path: &Path, dialect: Dialect) -> anyhow::Result<Script> {
     let text =
         fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;

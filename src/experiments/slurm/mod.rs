@@ -129,11 +129,6 @@ const UNANSWERED: u32 = 60;
 impl Slurm {
     /// Submits all runs that are neither finished nor in the queue, and a job that writes the
     /// tables after them.
-    ///
-    /// # Errors
-    /// [`ExperimentError::NoSlurm`], [`ExperimentError::Slurm`]; [`ExperimentError::Submitting`]
-    /// while somebody else does; [`ExperimentError::Record`] if a file cannot be read or written;
-    /// [`ExperimentError::NotOneLine`].
     pub(crate) fn submit(&self, folder: &ExperimentFolder) -> Result<Submitted, ExperimentError> {
         let root = absolute(folder.root()).display().to_string();
         let mut in_head = [&root, &self.options.memory].into_iter().chain(&self.options.partition);

@@ -45,9 +45,6 @@ pub(super) fn ask(
 }
 
 /// Like [`ask`], for a command that must not fail.
-///
-/// # Errors
-/// Those of `ask`, and [`ExperimentError::Slurm`].
 pub(super) fn tell(
     program: &str,
     arguments: impl IntoIterator<Item = impl Into<OsString>>,

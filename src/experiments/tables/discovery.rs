@@ -24,9 +24,6 @@ const COUNTS: [(usize, &str); 8] = [
 const NOT_REACHED: &str = "not reached";
 
 /// The tables; none if runs are not triaged.
-///
-/// # Errors
-/// [`ExperimentError::Record`] if a run cannot be read.
 pub(super) fn tables(collected: &Collected<'_>) -> Result<Vec<Table>, ExperimentError> {
     if !collected.searches.triages() {
         return Ok(Vec::new());

@@ -23,9 +23,6 @@ const SPREADS: [Spread; 3] = [
 ];
 
 /// The table.
-///
-/// # Errors
-/// [`ExperimentError::Record`] if a front cannot be read.
 pub(super) fn table(collected: &Collected<'_>) -> Result<Table, ExperimentError> {
     let mut fronts: BTreeMap<&str, Vec<Vec<Point>>> = BTreeMap::new();
     for arm in &collected.arms {

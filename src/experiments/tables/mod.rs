@@ -135,9 +135,6 @@ impl<'a> Tables<'a> {
 
     /// Writes them below the experiment's folder: `tables/tables.md`, a `.tex` and a `.csv` for
     /// each, and `runs.csv`, the numbers of each run. Returns what was written.
-    ///
-    /// # Errors
-    /// [`ExperimentError::Record`] when a file cannot be written.
     pub(crate) fn write(&self) -> Result<Vec<PathBuf>, ExperimentError> {
         let write = |name: &str, text: String| {
             self.folder.write(&Path::new(names::TABLES).join(name), text.as_bytes())

@@ -24,9 +24,6 @@ impl Checkpoint {
     }
 
     /// Reads the checkpoint; `None` if there is none.
-    ///
-    /// # Errors
-    /// [`RecordError::Damaged`] if the checksum is another, [`RecordError::Read`].
     pub(crate) fn read(path: &Path) -> Result<Option<Self>, RecordError> {
         let bytes = match std::fs::read(path) {
             Ok(bytes) => bytes,

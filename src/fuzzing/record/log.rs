@@ -74,9 +74,6 @@ impl ObservationLog {
     /// Opens a log to go on with it, or makes one. What stands behind the last sound frame is cut
     /// off and kept in a file beside the log; damage before that is left as it is.
     /// [`ObservationLog::notes`] are for the user to be told of both.
-    ///
-    /// # Errors
-    /// [`RecordError`] if it cannot be read or written.
     pub(super) fn open(path: &Path) -> Result<Self, RecordError> {
         let Indexed { mut log, end_of_frames } = Self::index(AppendFile::open(path)?)?;
         log.damage.cut = scan::cut(&mut log.file, end_of_frames)?;
@@ -228,9 +225,6 @@ impl ObservationLog {
     }
 
     /// The recorded evaluation of the script with this fingerprint.
-    ///
-    /// # Errors
-    /// [`RecordError::Damaged`] if the record does not hold what was written.
     pub(crate) fn find(&self, fingerprint: u128) -> Result<Option<Recorded>, RecordError> {
         let Some((_, place)) = self.evaluations.get(&fingerprint) else { return Ok(None) };
         let bytes = self.file.read_at(place.offset, place.length)?;

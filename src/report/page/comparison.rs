@@ -10,9 +10,6 @@ use crate::report::study::Study;
 
 /// The tables of all experiments that the study is about, the first of each open and the others
 /// folded.
-///
-/// # Errors
-/// [`ReportError::Experiment`] if a finished run cannot be read.
 pub(super) fn render(study: &Study) -> Result<Markup, ReportError> {
     Ok(html! {
         @for experiment in &study.experiments {

@@ -61,9 +61,6 @@ const SECTIONS: [(&str, &str); 8] = [
 const SECTIONS_OF_TEMPLATES: [&str; 3] = ["defects", "candidates", "rerun"];
 
 /// The page as HTML. `folder` is where it will lie, to which links are relative.
-///
-/// # Errors
-/// [`ReportError`] if an experiment's finished runs or a run's changed functions cannot be read.
 pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String, ReportError> {
     let mut sections = SECTIONS.to_vec();
     let has_scripts = study.runs().any(|run| !run.config.searches_only_templates());

@@ -47,9 +47,6 @@ pub(crate) struct Study {
 
 impl Study {
     /// Reads the runs of all folders, each a run directory or an experiment.
-    ///
-    /// # Errors
-    /// [`ReportError`] if a folder is neither, or a file in it is damaged.
     pub(crate) fn read(folders: &[PathBuf]) -> Result<Self, ReportError> {
         let mut study = Study::default();
         for folder in folders {

@@ -109,9 +109,6 @@ impl Run {
     }
 
     /// Reads a run directory. Another process may still work in it.
-    ///
-    /// # Errors
-    /// [`ReportError`] if a file is missing, damaged or unreadable.
     pub(crate) fn read(root: &Path, label: String) -> Result<Self, ReportError> {
         version::check(root)?;
         let config_path = root.join(names::CONFIG);

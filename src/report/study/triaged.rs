@@ -85,9 +85,6 @@ enum List {
 
 impl Triaged {
     /// The triage in a folder; none if there was none.
-    ///
-    /// # Errors
-    /// [`ReportError`] if a file is damaged or unreadable.
     pub(crate) fn read(folder: &Path) -> Result<Option<Triaged>, ReportError> {
         let Some(mut triaged) = Triaged::list(folder)? else { return Ok(None) };
         for defect in &mut triaged.defects {
@@ -98,9 +95,6 @@ impl Triaged {
     }
 
     /// The same without the scripts as they were found.
-    ///
-    /// # Errors
-    /// [`RecordError`] if the list is damaged or unreadable.
     pub(crate) fn list(folder: &Path) -> Result<Option<Triaged>, RecordError> {
         Ok(read_json::<List>(&folder.join(JSON))?.map(|list| match list {
             List::Whole(triaged) => triaged,

@@ -52,9 +52,6 @@ pub(crate) struct RunRequest {
 }
 
 /// Runs the experiment; what is submitted and the first table go to `output`.
-///
-/// # Errors
-/// A run that failed, a cluster that does not take jobs, or a result that cannot be written.
 pub(crate) fn run(
     request: &RunRequest,
     folder: &ExperimentFolder,

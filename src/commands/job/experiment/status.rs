@@ -5,9 +5,6 @@ use crate::experiments::{self, ExperimentFolder};
 use msf_support::stderr::say;
 
 /// Where an experiment stands, in a table for people, or as JSON with every run.
-///
-/// # Errors
-/// A run directory that cannot be read.
 pub(crate) fn status(folder: &ExperimentFolder, json: bool) -> anyhow::Result<String> {
     experiments::status::status(folder, queue(folder).as_ref(), json)
 }

@@ -44,9 +44,6 @@ pub(crate) struct TaskRequest {
 }
 
 /// Runs the task. Whatever it finds done stays; whenever it is stopped, the next call goes on.
-///
-/// # Errors
-/// No such task, a solver that is missing, or a result that cannot be written.
 pub(crate) fn run(args: &TaskRequest, interrupt: &Interrupt) -> anyhow::Result<Status> {
     let folder = ExperimentFolder::read(&args.folder)?;
     let plan = &folder.plan;

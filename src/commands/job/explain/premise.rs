@@ -13,9 +13,6 @@ use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::ran_out;
 
 /// Warns of what is not as an explanation takes it to be. Gives the target's run on the script.
-///
-/// # Errors
-/// A script that the target does not take, a solver that cannot be run, or an interrupt.
 pub(super) fn check(
     args: &ExplainRequest,
     script: &Script,

@@ -27,9 +27,6 @@ pub(crate) struct Failures {
 
 /// Completes a run's summary by its triage and hunt, and writes it. `tally` has the counts if the
 /// store has changed since the search.
-///
-/// # Errors
-/// When a record cannot be read or written.
 pub(in crate::commands::job) fn recount(
     run: &RunDirectory,
     summary: &mut Summary,

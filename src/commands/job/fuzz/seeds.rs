@@ -27,9 +27,6 @@ const MOST_LISTED: usize = 3;
 /// The scripts below a folder, or one script, in the order of their names. The whole scripts come
 /// first, and then the normal forms of those that have more than one plain query. Files that cannot
 /// be seeds are left out, and the user is told why.
-///
-/// # Errors
-/// When the folder cannot be read, has no scripts, or none of them can be a seed.
 pub(super) fn read(
     folder: &Path,
     config: &RunConfig,
@@ -200,9 +197,6 @@ pub(super) fn of_earlier(
 }
 
 /// Seeds from the record.
-///
-/// # Errors
-/// When a text is no longer a script.
 pub(super) fn parse_recorded(texts: &[(String, String)]) -> anyhow::Result<Vec<(String, Script)>> {
     texts.iter().map(recorded).collect()
 }

@@ -26,9 +26,6 @@ const HEAD: &str = "\
 ";
 
 /// The lists in a file; empty ones without.
-///
-/// # Errors
-/// A file that cannot be read, or is wrong.
 pub(super) fn read(file: Option<&Path>) -> anyhow::Result<Lists> {
     let Some(file) = file else { return Ok(Lists::default()) };
     let name = file.display().to_string();
@@ -46,9 +43,6 @@ pub(super) fn applied(lists: &Lists, provers: Vec<InstalledProver>) -> Vec<Insta
 }
 
 /// The lists that hold, as a file: what is built in, of the profiles, and of the user's file.
-///
-/// # Errors
-/// A file that cannot be read, or is wrong.
 pub(crate) fn lists_in_force(
     file: Option<&Path>,
     profiles: Option<&Path>,

@@ -57,9 +57,6 @@ impl SeedFiles {
 
     /// The scripts at these paths, folders searched through, in the order of their names. None is
     /// opened.
-    ///
-    /// # Errors
-    /// A path that cannot be searched, or no script at all.
     pub(in crate::commands::job) fn list(
         folder: &Path,
         paths: &[PathBuf],

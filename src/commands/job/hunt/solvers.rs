@@ -25,10 +25,6 @@ pub(super) struct Solvers {
 
 impl Solvers {
     /// Those of the command line, tried with their options.
-    ///
-    /// # Errors
-    /// A file that cannot be read, or is wrong; a solver that cannot be got, or does not take its
-    /// options.
     pub(super) fn of(
         args: &HuntRequest,
         profiles: &Profiles,

@@ -15,9 +15,6 @@ use msf_solvers::solver::profile::Profile;
 
 /// What makes scripts of `seeds` for these solvers; STORM's first assignments come from `models`,
 /// if there are any.
-///
-/// # Errors
-/// A file of rules that cannot be read, or is wrong.
 pub(super) fn source<'a>(
     args: &HuntRequest,
     seeds: &'a dyn Seeds,

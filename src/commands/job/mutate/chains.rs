@@ -47,10 +47,6 @@ impl TypeAware {
     }
 
     /// Writes mutants of the script in the file.
-    ///
-    /// # Errors
-    /// A file that cannot be read or parsed, that nothing applies to, or mutants that cannot be
-    /// written.
     pub(crate) fn write(&self, request: &MutateRequest, way: Way) -> anyhow::Result<()> {
         let (name, dialect, script) = request.script()?;
         let fragment =

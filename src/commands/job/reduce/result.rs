@@ -56,9 +56,6 @@ impl Reduced {
     }
 
     /// What was done, as JSON.
-    ///
-    /// # Errors
-    /// None but by a fault of ours.
     pub(crate) fn json(&self) -> serde_json::Result<String> {
         serde_json::to_string_pretty(&self.summary)
     }
@@ -139,9 +136,6 @@ fn printed(script: &Script, dialect: Dialect) -> anyhow::Result<String> {
 }
 
 /// Replaces the file by the script.
-///
-/// # Errors
-/// A dialect that cannot spell the script, or a file that cannot be written.
 pub(super) fn write_best(out: &Path, script: &Script, dialect: Dialect) -> anyhow::Result<()> {
     Ok(write_atomically(out, printed(script, dialect)?.as_bytes())?)
 }

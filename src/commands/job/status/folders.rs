@@ -16,9 +16,6 @@ pub(super) fn is_hunt(folder: &Path) -> bool {
 
 /// The runs and hunts in a folder, in the order of their names: the folder itself, or those below
 /// it. The hunt of a run, which lies in the run's folder, is a part of the run.
-///
-/// # Errors
-/// [`RecordError::Read`] if `folder` cannot be read.
 pub(crate) fn find(folder: &Path) -> Result<Vec<PathBuf>, RecordError> {
     let mut found = Vec::new();
     search(folder, DEPTH, &mut found)?;

@@ -144,9 +144,6 @@ pub(crate) struct Hunting {
 
 impl Standing {
     /// Reads where the run or hunt in `folder` stands; `None` if there is neither.
-    ///
-    /// # Errors
-    /// [`RecordError`] if a file is damaged or cannot be read.
     pub(crate) fn read(folder: &Path) -> Result<Option<Self>, RecordError> {
         version::check(folder)?;
         if RunDirectory::is_begun(folder) {

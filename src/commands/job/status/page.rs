@@ -30,9 +30,6 @@ struct Report<'a> {
 }
 
 /// All runs and hunts in these folders, as a page for people, or as JSON.
-///
-/// # Errors
-/// When a folder holds no run and no hunt, or what it holds is damaged.
 pub(crate) fn page_of(folders: &[PathBuf], json: bool) -> anyhow::Result<String> {
     let mut standings = Vec::new();
     for folder in folders {

@@ -63,9 +63,6 @@ impl Default for MutantParameters {
 
 impl MutantParameters {
     /// How mutants are made in this way; `seed` decides all that is random.
-    ///
-    /// # Errors
-    /// A file of rules that cannot be read, or is wrong.
     pub(crate) fn settings(&self, way: Way, seed: u64) -> anyhow::Result<ChainSettings> {
         let classes = match &self.exchange {
             Some(file) => {

@@ -19,9 +19,6 @@ const MOST: usize = 6;
 /// Learns the assertions of `core` that are slow together, with places for whatever does not matter
 /// in them. The core as it stands is no pattern: a reduction that must not end there ends beside
 /// it, and one defect becomes two.
-///
-/// # Errors
-/// Those of `is_slow`.
 pub(super) fn learn(
     core: &Script,
     name: Symbol,

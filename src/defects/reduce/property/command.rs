@@ -45,9 +45,6 @@ impl<'a> ExitCode<'a> {
     /// Runs `command` on the input, as a line of the shell with the file's name at its end (or at
     /// `{}`), and keeps how it ends. The file is written in `dialect`; `limit` is a run's CPU time,
     /// of all that it starts together.
-    ///
-    /// # Errors
-    /// [`OracleError`] if the command could not be started, or the user interrupted.
     pub(crate) fn of(
         script: &Script,
         command: &str,

@@ -68,9 +68,6 @@ impl Recorder {
 
     /// The fingerprints of all scripts with numbers below `id`, in no particular order: those
     /// whose evaluations the log has lost are in `evaluations.csv`.
-    ///
-    /// # Errors
-    /// [`RecordError`] if that cannot be read.
     pub(crate) fn fingerprints_before(&self, id: u32) -> Result<Vec<u128>, RecordError> {
         let mut found: Vec<u128> = self.log.fingerprints_before(id).collect();
         if found.len() < id as usize {
