@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use super::format::SuspectRow;
 use crate::defects::oracle::suspicion::Suspicion;
-use msf_support::storage::file::write_atomically;
+use msf_support::storage::file::write_synced;
 use msf_support::storage::table::Table;
 use msf_support::storage::{RecordError, names, read_rows};
 
@@ -75,7 +75,10 @@ impl SuspectStore {
 
     /// Adds a suspect that is wanted.
     pub(super) fn add(&mut self, row: &SuspectRow, script: &str) -> Result<(), RecordError> {
-        write_atomically(&suspect_path(&self.root, row.id), script.as_bytes())?;
+        // Only the row makes it a suspect. So a kill leaves no torn one, and no temporary file.
+        let path = suspect_path(&self.root, row.id);
+        write_synced(&path, script.as_bytes()).map_err(RecordError::write(&path))?;
+
         self.table.append(row)?;
         self.classes.entry(row.suspicion).or_default().insert(row.class.clone());
         Ok(())
