@@ -91,7 +91,7 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
         before
             .lines()
             .next()
-            .is_some_and(|head| head.ends_with("distinct,distinct_unlike,all_seconds")),
+            .is_some_and(|head| head.ends_with("distinct,all_seconds")),
         "{before}"
     );
     assert!(before.contains("\nrandom,1,1,,,"), "lines that nobody counted are not 0: {before}");

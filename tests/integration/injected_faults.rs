@@ -528,7 +528,7 @@ fn three_runs(folder: &Path, program: &Path) -> (Option<i32>, usize) {
 fn one_run_that_cannot_write_spares_the_others_and_a_second_one_ends_the_experiment() {
     for (blocked, begun) in [("001", 3), ("001 002", 2)] {
         let folder = place(&format!(
-            "for run in {blocked}; do mkdir \"${{0%/*}}/out/runs/only/$run/summary.json.new\"; \
+            "for run in {blocked}; do mkdir \"${{0%/*}}/out/runs/only/$run/front.csv\"; \
              done 2>&-"
         ));
         assert_eq!(

@@ -39,9 +39,9 @@ const QUESTIONS: &str = "Scripts";
 const STOP: &str = "When to stop";
 const OUTPUT: &str = "Output";
 
-/// Generate instances from seed scripts, run solvers on them, and report wrong answers, invalid
-/// models and crashes. DIR/findings/NNN holds each finding with its reduced script, the evidence
-/// and the commands.
+/// Generate scripts from seeds, run solvers on them, and report wrong answers, invalid models and
+/// crashes. DIR/findings/NNN holds each finding with its reduced script, the evidence and the
+/// commands.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]

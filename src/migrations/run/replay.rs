@@ -100,6 +100,6 @@ fn check(row: &EvaluationRow, log: &ObservationLog, setup: &Setup<'_>) -> Result
     if agrees {
         Ok(())
     } else {
-        Err(RecordError::damaged(&path, format!("individual {} is not as in the log", row.id)))
+        Err(RecordError::damaged(&path, format!("script {} is not as in the log", row.id)))
     }
 }

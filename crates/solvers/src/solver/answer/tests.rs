@@ -240,7 +240,7 @@ fn an_answer_stands_when_only_what_follows_it_is_refused() {
 
 #[test]
 fn failed_internal_checks_are_crashes_and_failed_model_checks_are_not() {
-    let violation = "ASSERTION VIOLATION\nFile: ../crates/smt/src/theory_str.cpp\nLine: 100\n";
+    let violation = "ASSERTION VIOLATION\nFile: ../src/smt/theory_str.cpp\nLine: 100\n";
     assert_eq!(Answer::of(&printed(114, "", violation)).name(), "crash");
     assert_eq!(
         Answer::of(&printed(134, "", "Fatal failure within void CVC4::f()")).name(),
