@@ -88,10 +88,7 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
     assert!(curve.starts_with("arm,runs,seconds,distinct\nrandom,1,0,0\n"), "{curve}");
     let before = fs::read_to_string(tables.join("runs.csv")).expect("the runs");
     assert!(
-        before
-            .lines()
-            .next()
-            .is_some_and(|head| head.ends_with("distinct,all_seconds")),
+        before.lines().next().is_some_and(|head| head.ends_with("distinct,all_seconds")),
         "{before}"
     );
     assert!(before.contains("\nrandom,1,1,,,"), "lines that nobody counted are not 0: {before}");

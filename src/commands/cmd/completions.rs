@@ -14,7 +14,7 @@ Examples:
 
 /// Print shell completions. Each shell has a folder for them, such as
 /// ~/.local/share/bash-completion/completions.
-#[derive(Clone, Copy, Debug, clap::Args)]
+#[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Args {
     /// The shell

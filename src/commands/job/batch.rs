@@ -83,7 +83,7 @@ impl Batch {
                 pool.install(|| starts.par_iter().map(chunk).collect::<anyhow::Result<_>>())?;
             if destination.is_stream() {
                 for text in &texts {
-                    destination.write_stream(text)?;
+                    Destination::write_stream(text)?;
                 }
             }
         }

@@ -115,13 +115,13 @@ impl Destination {
 
     /// Writes script number `number` (from 1) to its own file.
     pub(crate) fn write_file(&self, number: usize, text: &str) -> Result<(), OutputError> {
-        let Destination::Folder { folder, digits } = self else { return self.write_stream(text) };
+        let Destination::Folder { folder, digits } = self else { return Self::write_stream(text) };
         let path = folder.join(format!("{number:0digits$}.smt2"));
         Ok(write_one(&path, text)?)
     }
 
     /// Writes text to standard output. A reader that stopped reading is no error.
-    pub(crate) fn write_stream(&self, text: &str) -> Result<(), OutputError> {
+    pub(crate) fn write_stream(text: &str) -> Result<(), OutputError> {
         let mut output = io::stdout().lock();
         match output.write_all(text.as_bytes()).and_then(|()| output.flush()) {
             Err(error) if error.kind() == io::ErrorKind::BrokenPipe => std::process::exit(0),

@@ -119,7 +119,6 @@ fn kept_texts(script: &Script) -> Vec<Symbol> {
 
 /// Gives declared symbols other names, none of which the script may have already. They change in
 /// text that is kept as it is written too.
-#[expect(clippy::implicit_hasher, reason = "the project has one hasher")]
 pub(crate) fn rename(script: &mut Script, map: &FxHashMap<Symbol, Symbol>) {
     let results = renamed_terms(&mut script.terms, map);
     for command in &mut script.commands {

@@ -119,8 +119,7 @@ fn each_change(kind: Kind, is_told: impl Fn(ExitStatus) -> bool) {
         assert_same_results(&whole, &root);
         assert_eq!(suspicions(&whole), suspicions(&root), "{kind:?} at change {at}");
     }
-    eprintln!("{kind:?}: {faults} faults");
-    assert!(faults > sweep.share_of(100), "{faults}");
+    assert!(faults > sweep.share_of(100), "{kind:?}: {faults}");
 }
 
 fn is_write_error(status: ExitStatus) -> bool {

@@ -247,8 +247,8 @@ mod library {
     fn use_what_no_example_uses(fuzzer: Fuzzer, sample: &Sample<'_>, run: &Path) {
         let Sample { script, answer, work_ratio, features, measured, .. } = sample;
         let Measured { target_seconds, t_score, coverage_score, complexity, .. } = measured;
-        let _fields = (answer, work_ratio, features);
-        let _measures = (target_seconds, t_score, coverage_score, complexity);
+        println!("{answer} {work_ratio} {features:?}");
+        println!("{target_seconds} {t_score} {coverage_score} {complexity}");
 
         let term = script.assertions().next().expect("an assertion");
         let _arguments = Terms::arguments(&script.terms, term);

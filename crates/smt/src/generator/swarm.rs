@@ -79,6 +79,7 @@ impl Swarm {
     }
 
     /// The same, narrowed to the generator of `StringFuzz` with this name, if there is one.
+    #[must_use]
     pub fn narrowed_to(self, generator: &str) -> Self {
         Swarm {
             only: recipe::KINDS.iter().find(|(name, _)| *name == generator).map(|(_, draw)| *draw),

@@ -90,6 +90,7 @@ pub fn words_of(text: Symbol) -> impl Iterator<Item = (Range<usize>, Symbol)> {
 }
 
 /// Text that is kept as it is written, with other names for some of its symbols.
+#[expect(clippy::implicit_hasher, reason = "the project has one hasher")]
 pub fn renamed_words(text: Symbol, names: &FxHashMap<Symbol, Symbol>) -> Symbol {
     renamed_among(text, words_of(text), names)
 }
@@ -260,6 +261,7 @@ pub fn fresh_name(script: &Script) -> Symbol {
 }
 
 /// Declares a variable whose name is not among the `taken` ones, and adds it to them.
+#[expect(clippy::implicit_hasher, reason = "the project has one hasher")]
 pub fn fresh_variable(script: &mut Script, taken: &mut FxHashSet<Symbol>, sort: Sort) -> TermId {
     let name = untaken_name(|name| taken.contains(&name));
     taken.insert(name);

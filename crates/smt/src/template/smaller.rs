@@ -90,6 +90,7 @@ impl Template {
 
     /// Removes the variables that no term has. One of a declared sort stays, because it may be all
     /// that makes a solver look at that sort.
+    #[must_use]
     pub fn without_unused_declarations(mut self) -> Template {
         if !self.is_balanced() {
             return self;

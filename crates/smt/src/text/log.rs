@@ -37,6 +37,7 @@ impl Position {
     pub(crate) const START: Position = Position { line: 1, column: 1 };
 
     /// Where a place is in the file, if its text begins here.
+    #[must_use]
     pub fn advance(self, (line, column): (usize, usize)) -> Position {
         match line {
             1 => Position { line: self.line, column: self.column + column - 1 },

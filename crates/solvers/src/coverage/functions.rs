@@ -50,7 +50,7 @@ impl FunctionTable {
     }
 
     /// Number of functions.
-    pub fn len(&self) -> usize {
+    pub fn count(&self) -> usize {
         self.functions.len()
     }
 }

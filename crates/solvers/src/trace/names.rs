@@ -9,6 +9,7 @@ use super::{LineTexts, Trace};
 impl Trace {
     /// A trace with one line for each name in this one, in a fixed order. Eq. 3 of two such traces
     /// is their share of common names.
+    #[must_use]
     pub fn names(&self, texts: &LineTexts) -> Trace {
         let words = self.dictionary.iter().flat_map(|&line| texts.of(line).split([' ', '(', ')']));
         let hashes: BTreeSet<u64> =

@@ -17,11 +17,13 @@ impl<T: Copy> Table<T> {
     }
 
     /// Adds a column that is aligned to the left.
+    #[must_use]
     pub fn left<V: Display>(self, heading: &str, cell: impl Fn(T) -> V) -> Self {
         self.add(heading, "---", cell)
     }
 
     /// Adds a column that is aligned to the right.
+    #[must_use]
     pub fn right<V: Display>(self, heading: &str, cell: impl Fn(T) -> V) -> Self {
         self.add(heading, "---:", cell)
     }

@@ -7,6 +7,7 @@ use msf_solvers::solver::answer::Answer;
 
 /// What a run has used when a frame is written, over all its processes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[expect(clippy::struct_field_names, reason = "they are stored keys")]
 pub(crate) struct Spent {
     /// Wall seconds.
     pub wall_seconds: f64,

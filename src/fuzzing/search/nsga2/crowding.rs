@@ -108,7 +108,7 @@ mod tests {
                 points.iter().map(|point| point.map(f64::from)).collect();
             let front: Vec<usize> = (0..points.len()).collect();
             let distances = distances(&front, &points);
-            for axis in 0..3 {
+            for axis in [0, 1, 2] {
                 let of = |place: &usize| points[*place][axis];
                 let highest = front.iter().map(of).fold(f64::MIN, f64::max);
                 let lowest = front.iter().map(of).fold(f64::MAX, f64::min);

@@ -98,7 +98,7 @@ pub(crate) fn assert_same_flow(
         }
     }
     let table = FunctionTable::read(notes, map).expect("the map's notes");
-    for index in 0..table.len() as u32 {
+    for index in 0..table.count() as u32 {
         if let (Some(function), Some(number)) = (table.get(index), flow.number_of(index)) {
             let key = (full_name(map.root(), &function.file), function.name.clone());
             ours.functions.insert(key, coverage.entered(number));

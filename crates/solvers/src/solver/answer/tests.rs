@@ -216,8 +216,8 @@ fn a_wrapper_that_passes_a_signal_on_and_a_panic_are_crashes() {
     for (code, signal) in [(132, 4), (133, 5), (134, 6), (135, 7), (136, 8), (139, 11)] {
         assert_eq!(Answer::of(&printed(code, "", "")), Answer::Crash(format!("signal {signal}")));
     }
-    let panic = "\nthread 'main' panicked at crates/smt/src/lib.rs:12:5:\nindex out of bounds\n";
-    let crash = Answer::Crash("thread 'main' panicked at crates/smt/src/lib.rs:12:5:".to_owned());
+    let panic = "\nthread 'main' panicked at src/smt.rs:12:5:\nindex out of bounds\n";
+    let crash = Answer::Crash("thread 'main' panicked at src/smt.rs:12:5:".to_owned());
     assert_eq!(Answer::of(&printed(101, "", panic)), crash);
     assert_eq!(
         Answer::of(&printed(101, "", "bad option")),

@@ -59,6 +59,7 @@ impl Interrupt {
 
     /// The same flag with a budget of CPU time for solvers, in place of any earlier one. The result
     /// counts as set once the budget has refused a run. Without a `total`, it only counts the time.
+    #[must_use]
     pub fn with_budget(&self, total: Option<Duration>) -> Interrupt {
         let budget = Budget::new(total.unwrap_or(Duration::MAX));
         Interrupt { flag: Arc::clone(&self.flag), budget: Some(Arc::new(budget)) }

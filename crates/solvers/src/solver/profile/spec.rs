@@ -203,6 +203,7 @@ impl Version {
     }
 
     /// The version without its branch and commit, which do not tell the older of two builds.
+    #[must_use]
     pub fn without_commit(&self) -> Version {
         Version(self.0.split('+').next().unwrap_or_default().to_owned())
     }
