@@ -98,8 +98,8 @@ fn options_that_steered_the_released_search_keep_it() {
         );
     }
     has(
-        &folder.run("fuzz --resume 0 --variant corpus --no-triage --no-hunt"),
-        &["variant work and keeps it"],
+        &folder.ends(2, "fuzz --resume 0 --variant corpus --no-triage --no-hunt"),
+        &["`variant` affects the search"],
     );
     folder.write("typo.toml", "seed = 1\nvariant = 'wrok'\n");
     has(&folder.ends(2, "fuzz --config typo.toml"), &["typo.toml", "at line 2", "wrok", "work, "]);
