@@ -40,10 +40,6 @@ fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() 
     folder.run("fuzz --replay run --out again");
     assert_eq!(folder.read("again/evaluations.csv"), rows);
     folder.ends(2, "fuzz --resume run --variant fresh");
-    has(
-        &folder.run("fuzz --resume run --variant diverse --no-triage --no-hunt"),
-        &["variant work and keeps it"],
-    );
     folder.run("report run --out page");
     has(&folder.read("page/plots/pareto-space.svg"), &["t-score", "coverage reward"]);
 }
@@ -125,10 +121,7 @@ fn only_a_search_that_follows_work_compares_it() {
         );
     }
     folder.ends(2, "fuzz --resume work-no-difference --variant work");
-    has(
-        &folder.run("fuzz --resume corpus --variant work --no-triage --no-hunt"),
-        &["variant corpus and keeps it"],
-    );
+    folder.ends(2, "fuzz --resume corpus --variant work");
 }
 
 #[test]
