@@ -42,12 +42,20 @@ deny_solvers() {
     export MULSTRINGFUZZ_CACHE=/dev/null/quick-tests-need-no-solver
 }
 
-# Most unit tests take less time than starting a process, so here they share one.
+# Most unit tests take less time than starting a process, so here those of a crate share one.
 run_quick_tests() {
-    local output
-    cargo test --locked --lib --test integration --no-run
-    output=$(cargo test --locked --lib --quiet -- --skip engine_tests::report_page:: 2>&1) || { echo "$output" >&2 && exit 101; }
-    sed -n 's/^test result:/unit tests:/p' <<<"$output"
+    local built program output
+    built=$(cargo test --locked --lib --test integration --no-run --message-format=json-render-diagnostics)
+    while read -r program; do
+        # The tests of the crates below the root read nothing else of the checkout, so only a new build can fail.
+        if [[ $program == */msf_* && $program.passed -nt $program ]]; then
+            echo "${program##*/}: unchanged since it passed"
+            continue
+        fi
+        output=$("$program" --quiet --skip engine_tests::report_page:: </dev/null 2>&1) || { echo "$output" >&2 && exit 101; }
+        echo "${program##*/}: ${output##*test result: }"
+        touch "$program.passed"
+    done < <(grep -F '"kind":["lib"]' <<<"$built" | sed -n 's/.*"executable":"\([^"]*\)".*/\1/p')
     run_tests quick --filterset 'kind(test)'
 }
 
