@@ -157,7 +157,7 @@ impl Recorder {
         self.log.notes()
     }
 
-    /// Forgets the checkpoint that [`Recorder::resume`] gave: the run begins anew on the recorded
+    /// Forgets the checkpoint that [`Recorder::reopen`] gave: the run begins anew on the recorded
     /// evaluations.
     pub(crate) fn begin_anew(&mut self) -> Result<(), RecordError> {
         self.evaluations.keep_while(|_| false)?;

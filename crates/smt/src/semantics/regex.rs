@@ -31,7 +31,7 @@ mod search;
 
 /// A regular language as an expression in normal form. Handles of one pool are equal if and only if
 /// their normal forms are; different normal forms may still be one language, which
-/// [`Regexes::equivalent`] decides.
+/// `Regexes::equivalent` decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Regex(u32);
 

@@ -46,7 +46,7 @@ pub enum Form {
 }
 
 /// A regular language, as an expression that describes it. Equal expressions are equal; different
-/// ones may still be one language, which [`Languages::equivalent`](super::Languages::equivalent)
+/// ones may still be one language, which `Languages::equivalent`
 /// decides.
 #[derive(Clone)]
 pub struct Language(Arc<Node>);
