@@ -19,7 +19,6 @@
 
 mod across;
 pub(crate) mod analysis;
-mod anonymous;
 mod avoidance;
 mod candidates;
 mod census;

@@ -23,7 +23,6 @@ mod smaller;
 mod mutation;
 mod repetitions;
 mod inference;
-mod renaming;
 
 pub use measure::Measure;
 pub use rules::Rule;

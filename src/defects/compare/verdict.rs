@@ -136,11 +136,6 @@ impl Outcome {
         }
     }
 
-    pub(crate) fn is_refused_by_both(&self) -> bool {
-        self.verdict == Verdict::Refused
-            && self.runs.as_ref().is_some_and(|it| it.both().into_iter().all(Run::is_refused))
-    }
-
     fn is_refuted(&self, solver: Role) -> bool {
         self.check.as_ref().is_some_and(|it| it.solver == solver && it.result == Trust::Refuted)
     }

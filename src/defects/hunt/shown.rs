@@ -12,7 +12,6 @@ use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use msf_smt::smtlib::script::Script;
 
 mod page;
-mod public;
 
 #[derive(Debug)]
 pub(crate) struct Shown<'a> {

@@ -8,7 +8,6 @@ use crate::defects::oracle::evidence::{Inputs, PrintedScript};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::verification::Verification;
-use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, cell, code, fenced, plain};
 
 /// One line that says which solver fails how on `script`, and which does not.
@@ -101,7 +100,7 @@ impl Sections<'_> {
             .left("run", |row| row.step)
             .left("solver", |row| cell(&row.solver))
             .left("seed", |row| row.seed.map_or("default".to_owned(), |seed| seed.to_string()))
-            .right("limit", |row| format!("{} s", round_seconds(row.limit_seconds)))
+            .right("limit", |row| format!("{} s", row.limit_seconds))
             .left("answer", |row| row.timed.answer.name())
             .right("CPU", |row| seconds(row.timed.cpu_seconds))
             .right("memory", |row| match row.timed.peak_memory_bytes {
@@ -175,7 +174,7 @@ impl Sections<'_> {
             profile.slow,
             profile.gave_up,
             profile.answered,
-            round_seconds(self.confirmed.seed_limit_seconds()),
+            self.confirmed.seed_limit_seconds(),
         )?;
         for each in &self.confirmed.contradictions {
             let row = &each.counterclaim;

@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 
-use super::anonymous::Anonymised;
 use super::candidates::Folder;
 use super::clues::Outline;
 use super::event::{
@@ -42,7 +41,6 @@ pub(crate) struct Entry {
     pub(crate) judged: Option<Box<Judgement>>,
     /// Whether it was reduced further after it was judged.
     pub(crate) is_judgement_old: bool,
-    pub(super) anonymised: Option<Anonymised>,
     pub(crate) number: Option<u32>,
     pub(crate) location: Option<Box<Location>>,
     pub(crate) explained: Option<Box<Explained>>,
@@ -253,7 +251,6 @@ impl Entry {
                 self.ran = None;
                 self.is_judgement_old = false;
             }
-            Fact::Anonymised(checked) => self.anonymised = Some(checked),
             Fact::Searched(search) => self.search = Some(search),
             Fact::Folder(folder) => self.folder = folder,
             Fact::Bisected(culprit) => self.culprit = Some(culprit),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use super::error::FuzzRunError;
-use super::monitor::{Doing, Monitor};
+use super::monitor::Monitor;
 use super::setup::{Among, Examiner, Setup, Source};
 use crate::defects::growth::Screening;
 use crate::defects::oracle::{OracleError, no_thread};
@@ -154,28 +154,15 @@ impl<'a> Jobs<'_, 'a> {
         id: ScriptId,
         work: impl FnOnce(&Interrupt) -> Option<Result<Screened, EvaluateError>> + Send + 'a,
     ) {
+        let monitor = self.monitor;
         let halt = self.search_halt.clone();
 
-        self.submit(Priority::Ordinary, Doing::Searching, move || {
+        self.pool.submit(Priority::Ordinary, move |job| {
+            monitor.job(job, true);
             let evaluation = isolated(|| work(&halt)).transpose();
+            monitor.job(job, false);
+
             evaluation.map_or(Finished::Run, |it| Finished::Evaluation(id.0, Box::new(it)))
-        });
-    }
-
-    /// Gives work to a job, and tells the monitor while that job does it.
-    pub(super) fn submit(
-        &self,
-        priority: Priority,
-        doing: Doing,
-        work: impl FnOnce() -> Finished + Send + 'a,
-    ) {
-        let monitor = self.monitor;
-
-        self.pool.submit(priority, move |job| {
-            monitor.job(job, doing);
-            let finished = work();
-            monitor.job(job, Doing::Waiting);
-            finished
         });
     }
 }

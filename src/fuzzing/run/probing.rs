@@ -3,7 +3,6 @@
 
 use super::error::FuzzRunError;
 use super::jobs::{Finished, Jobs, Probed};
-use super::monitor::Doing;
 use super::running::FuzzRun;
 use super::setup::Setup;
 use crate::defects::oracle::OracleError;
@@ -32,7 +31,7 @@ impl<'a> FuzzRun<'a> {
         let settled = Settled::in_store(&self.store);
         let searched = self.searched_seconds();
         let halt = jobs.search_halt.clone();
-        jobs.submit(Priority::Ordinary, Doing::Searching, move || {
+        jobs.pool.submit(Priority::Ordinary, move |_| {
             let probing = Probing {
                 searched,
                 first_share,

@@ -12,5 +12,4 @@ pub mod settings;
 pub mod statistics;
 pub mod tactic;
 pub mod executor;
-pub mod file_options;
 pub(crate) mod gcc;

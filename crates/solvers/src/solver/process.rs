@@ -15,7 +15,6 @@ mod capture;
 mod cgroup;
 mod clone;
 mod command;
-mod confinement;
 mod folder;
 mod forked;
 mod group;

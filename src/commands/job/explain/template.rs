@@ -21,7 +21,7 @@ pub(super) fn find(
     meter: &Meter,
     interrupt: &Interrupt,
 ) -> Result<Option<Growing>, OracleError> {
-    let paying = &interrupt.with_budget_for_own_work_too(Some(budget));
+    let paying = &interrupt.with_budget(Some(budget));
     let sampler = &Sampler::default();
     let timer = SolverTimer { solvers, sampled: solvers[0], sampler, meter, interrupt: paying };
     let demand = Demand(Thresholds { source: Source::User, limit, confirm_limit: 2 * limit });

@@ -239,12 +239,15 @@ impl Parser<'_> {
         token: Token,
         function: Function,
     ) -> Parsed<()> {
-        if !self.lenient && self.scope.is_declared(name, &function.parameters, &function.result) {
+        // Datatypes may share the name of a constructor.
+        let is_overload = function.constructor
+            && self.scope.overloads(name).all(|it| it.result != function.result);
+        if !self.lenient && !is_overload && self.scope.is_declared(name, &function.parameters) {
             let found = format!("a second declaration of {}", self.scope.symbol(name));
             return Err(Fault::new(
                 token.start,
                 found,
-                "a name that is not declared with these sorts",
+                "a name that is not declared with these parameters",
             ));
         }
         self.scope.declare(name, function);

@@ -35,7 +35,6 @@ pub(super) fn probe(
     let mut command = Command::new(executable)
         .args(&profile.probe)
         .in_folder(scratch.path())
-        .confine(profile.writable.clone())
         .env("GCOV_PREFIX", scratch.path());
     command.clear_environment = true;
     if !libraries.is_empty() {
