@@ -37,10 +37,12 @@ unpack_crates() {
         tar -xzf "$crate" -C "$scratch"
     done
 
-    # A packaged crate names the others by their version, as if they were published.
+    # A packaged crate names the others by their version, as if they were published. They go inside
+    # it, because the compiler would put the whole path of an outer folder into the program.
     echo '[patch.crates-io]' >>"$source/Cargo.toml"
     for name in msf-support msf-smt msf-solvers; do
-        echo "$name.path = \"../$name-$version\"" >>"$source/Cargo.toml"
+        mv "$scratch/$name-$version" "$source/$name"
+        echo "$name.path = \"$name\"" >>"$source/Cargo.toml"
     done
     (cd "$source" && cargo update --quiet --workspace)
 }
