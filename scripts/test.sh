@@ -47,7 +47,7 @@ run_quick_tests() {
     local built program output
     built=$(cargo test --locked --lib --test integration --no-run --message-format=json-render-diagnostics)
     while read -r program; do
-        # The tests of the crates below the root read nothing else of the checkout, so only a new build can fail.
+        # The crates below the root compile their test data in, but for one snapshot, which the usual tier always checks.
         if [[ $program == */msf_* && $program.passed -nt $program ]]; then
             echo "${program##*/}: unchanged since it passed"
             continue
