@@ -84,6 +84,7 @@ fn reading() {
         .expect("a scratch folder");
     let (whole, part) = (folder.path().join("trace"), folder.path().join("part"));
     let mut tracing = solver.clone();
+    tracing.profile.writable.push(folder.path().to_owned());
     tracing.spec.options =
         vec!["trace=true".to_owned(), format!("trace_file_name={}", whole.display())];
     let limits = Limits { file_bytes: 4 << 30, ..Limits::cpu(30.0) };

@@ -78,8 +78,7 @@ impl Naive {
         let Ok(text) = text_for(script, &self.stock) else { return Ok(LineCounts::default()) };
         let limit = self.timing.limit;
         let solver = Self::with(&self.stock, &[format!("-t:{}", limit.as_millis())]);
-        let environment = vec![("GCOV_PREFIX".into(), folder.into())];
-        let options = RunOptions { environment, ..RunOptions::default() };
+        let options = RunOptions { data_folder: Some(folder.to_owned()), ..RunOptions::default() };
         solver.solve_with(&text, &Limits::cpu(1.5 * limit.as_secs_f64()), interrupt, options)?;
         gcov::link_notes(&self.notes.canonicalize().expect("notes"), folder);
         let data = gcov::files(folder, "gcda");
@@ -108,7 +107,9 @@ impl Naive {
         let tracing = ["trace=true".to_owned(), format!("trace_file_name={}", file.display())];
         let limits =
             Limits { file_bytes: 16 << 30, ..Limits::cpu(self.timing.limit.as_secs_f64()) };
-        Self::with(target, &tracing).solve(&text, &limits, interrupt)?;
+        let mut tracer = Self::with(target, &tracing);
+        tracer.profile.writable.extend(file.parent().map(Path::to_owned));
+        tracer.solve(&text, &limits, interrupt)?;
         let Ok(text) = fs::File::open(file) else { return Ok(None) };
         let trace = read_trace(text, TraceLines::Raw, None).map_err(EvaluateError::Descriptor)?;
         self.traces.lock().expect("no panic").insert(name(&trace), file.to_owned());

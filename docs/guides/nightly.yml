@@ -68,6 +68,7 @@ jobs:
           find nights -mindepth 1 -maxdepth 1 | sort -V | head -n -7 | while read -r night; do
               compgen -G "$night/defects/[0-9]*" >/dev/null || rm -r "$night"
           done
+          # Exit code 1 is a regression, and 5 a night that checked too little to pass.
           mulstringfuzz fuzz --target ./build/z3 --reference ./reference/build/z3 --generator all --seeds z3test/regressions/smt2 \
               --budget 1h --known nights --fail-on-regression --out "$NIGHT"
       # A night that fails must be known to the next one.

@@ -2,17 +2,28 @@
 //! is read, or refused with its place.
 #![no_main]
 
+use std::collections::HashSet;
+
 use libfuzzer_sys::fuzz_target;
+use msf_smt::operator::perturbation::names_in;
 use msf_smt::operator::type_aware::classes::Classes;
 use msf_smt::operator::type_aware::{Seed, Settings, Way};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::printer::{PrintOptions, print};
+use msf_smt::smtlib::script::Script;
 use msf_support::random::rng_for;
 
 /// Steps of each chain: a mutant grows with each.
 const STEPS: u32 = 4;
+
+/// Whether the printer may have added the sort to an overloaded name. `(as c Int)` is read back as
+/// text, so only the printed forms can be compared.
+fn qualifies_overload(script: &Script, printed: &str) -> bool {
+    let mut names = HashSet::new();
+    printed.contains("(as ") && !names_in(script).all(|name| names.insert(name))
+}
 
 fuzz_target!(|text: &str| {
     if let Err(error) = Classes::read(text, "fuzz") {
@@ -34,7 +45,11 @@ fuzz_target!(|text: &str| {
                 .expect("this spells everything");
             let again = parse(&printed, "mutant", &options)
                 .unwrap_or_else(|error| panic!("{error}\n{printed}"));
-            assert_eq!(&again, chain.script(), "{printed}");
+            if qualifies_overload(&again, &printed) {
+                assert_eq!(print(&again, Dialect::SmtLib26, &PrintOptions::default()), Ok(printed));
+            } else {
+                assert_eq!(&again, chain.script(), "{printed}");
+            }
         }
     }
 });

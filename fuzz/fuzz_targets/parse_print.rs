@@ -4,6 +4,7 @@
 use std::collections::HashSet;
 
 use libfuzzer_sys::fuzz_target;
+use msf_smt::operator::perturbation::names_in;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse, parse_all, parse_keeping, parse_lenient};
@@ -43,6 +44,13 @@ fn depends_on_spelling(script: &Script) -> bool {
     false
 }
 
+/// Whether the printer may have added the sort to an overloaded name. `(as c Int)` is read back as
+/// text, so only the printed forms can be compared.
+fn qualifies_overload(script: &Script, printed: &str) -> bool {
+    let mut names = HashSet::new();
+    printed.contains("(as ") && !names_in(script).all(|name| names.insert(name))
+}
+
 /// The script in each dialect that can say it is the same script when it is read again, and so
 /// well-sorted.
 fn reads_back(script: &Script, read: Reader) {
@@ -55,7 +63,7 @@ fn reads_back(script: &Script, read: Reader) {
                     Ok(printed.clone()),
                     "{dialect}"
                 );
-                if !depends_on_spelling(script) {
+                if !depends_on_spelling(script) && !qualifies_overload(script, &printed) {
                     assert!(again == *script, "{dialect}:\n{printed}");
                     assert_eq!(
                         canonical_hash(&again),

@@ -6,6 +6,7 @@
 #   scripts/measurements/bench.sh search [PART…] [OPTION…]     screening and hunts, beside release 6aea6c8, which has neither fork servers nor short limits
 #   scripts/measurements/bench.sh jobs FOLDER [PART…]          whole runs beside release df47eb4a; kills and budgets
 #   scripts/measurements/bench.sh ddsmt DDSMT QUERY…           reduce beside ddSMT (pip install ddsmt==2.0.6): results/deltas/README.md
+#   scripts/measurements/bench.sh scale [OPTION…]              check, convert, eval and mutate at ten times the size
 #   STRINGFUZZ=path/to/a/checkout scripts/measurements/bench.sh     also StringFuzz's generator and fuzzer, in scripts per CPU second
 #   YINYANG=path/to/a/venv scripts/measurements/bench.sh            also the published TypeFuzz and OpFuzz (pip install yinyang==0.3.0),
 #                                                      in mutants per CPU second, asking two trivial solvers
@@ -20,6 +21,7 @@ cargo build --locked --profile bench
 program=${CARGO_TARGET_DIR:-target}/release/mulstringfuzz
 case ${1:-} in
     ddsmt) exec python3 -B benches/ddsmt.py "$program" "${@:2}" ;;
+    scale) exec python3 -B benches/scale.py "$program" "${@:2}" ;;
     # The first release's own profile optimises fully, and the later one has `bench` for that.
     search) commit=6aea6c8 profile=release ;;
     jobs) commit=df47eb4a profile=bench ;;

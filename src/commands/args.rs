@@ -2,6 +2,7 @@
 //! what.
 
 mod brief;
+mod paths;
 mod tasks;
 
 use clap::{
@@ -25,6 +26,7 @@ Exit codes:
   2    usage error or bad input
   3    a solver is missing or unusable
   4    results could not be written
+  5    --fail-on-defect or --fail-on-regression found nothing, but did not check everything
   101  internal error, described on standard error; the results so far are safe
   130  interrupted; the results so far are safe";
 
@@ -53,6 +55,9 @@ pub(crate) struct CommandLine {
 
     #[arg(skip)]
     executor: Choice,
+
+    #[arg(skip)]
+    paths: paths::Paths,
 
     #[command(subcommand)]
     verb: Verb,
@@ -90,7 +95,11 @@ impl CommandLine {
         let executor =
             |(_, verb): (&str, &ArgMatches)| verb.try_get_one(EXECUTOR).ok().flatten().copied();
         let executor = matches.subcommand().and_then(executor).unwrap_or_default();
-        Ok(CommandLine { executor, ..Self::from_arg_matches(&matches)? })
+        Ok(CommandLine {
+            executor,
+            paths: paths::Paths::of(&matches),
+            ..Self::from_arg_matches(&matches)?
+        })
     }
 
     /// Does it.
@@ -99,6 +108,7 @@ impl CommandLine {
         interrupt: &Interrupt,
         output: &mut StandardOutput,
     ) -> anyhow::Result<Status> {
+        self.paths.check()?;
         self.executor.apply();
         self.verb.run(self.verbose, interrupt, output)
     }

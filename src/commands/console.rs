@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 use parking_lot::Mutex;
 
 use crate::fuzzing::record::format::GenerationRow;
-use crate::fuzzing::run::{Monitor, Progress, Usage};
+use crate::fuzzing::run::{Doing, Monitor, Progress, Usage};
 pub(crate) use hunting::HuntStatus;
 use msf_solvers::evaluate::evaluation::Evaluated;
 use msf_support::stderr::{say, tells_progress};
@@ -61,7 +61,7 @@ impl Console {
     /// A console for so many jobs; silent if nobody wants to see progress.
     pub(crate) fn new(jobs: usize) -> Self {
         let standing = Shared::default();
-        standing.lock().evaluating = vec![false; msf_support::threads::bounded(jobs)];
+        standing.lock().jobs = vec![Doing::Waiting; msf_support::threads::bounded(jobs)];
         let view = if !tells_progress() {
             View::Silent
         } else if is_terminal() {
@@ -176,9 +176,9 @@ impl Console {
 }
 
 impl Monitor for Console {
-    fn job(&self, job: usize, is_evaluating: bool) {
-        if let Some(evaluating) = self.standing.lock().evaluating.get_mut(job) {
-            *evaluating = is_evaluating;
+    fn job(&self, job: usize, doing: Doing) {
+        if let Some(shown) = self.standing.lock().jobs.get_mut(job) {
+            *shown = doing;
         }
     }
 
@@ -218,7 +218,9 @@ impl Monitor for Console {
     }
 
     fn standing(&self, progress: &Progress) {
-        self.standing.lock().progress = Some((*progress, Instant::now()));
+        self.standing.lock().note(*progress);
+        self.open_panel(panel::ROWS);
+        self.run_line(LINE_INTERVAL);
     }
 
     fn defect(&self, assertion: &str) {

@@ -16,6 +16,8 @@ pub(crate) enum Status {
     Done,
     /// Defects were found, and the caller asked to be told by exit code 1.
     DefectsFound,
+    /// The caller asked for that, and none were found, but not all was checked: exit code 5.
+    Incomplete,
     /// It was interrupted after the results were made safe: exit code 130.
     Interrupted,
 }
@@ -26,6 +28,7 @@ impl Status {
         match self {
             Status::Done => 0,
             Status::DefectsFound => 1,
+            Status::Incomplete => 5,
             Status::Interrupted => 130,
         }
     }
@@ -55,6 +58,14 @@ fn code_of_cause(cause: &(dyn std::error::Error + 'static)) -> Option<u8> {
         Some(ExperimentError::Process(error)) => return code_of_cause(error),
         _ => {}
     }
+    if let Some(ProvisionError::Profile(error)) = cause.downcast_ref() {
+        return code_of_cause(error);
+    }
+    if let Some(error) = cause.downcast_ref::<ProfileError>() {
+        // The other errors are about the user's file of profiles.
+        let is_missing = matches!(error, ProfileError::UnknownSolver { .. });
+        return Some(if is_missing { NO_SOLVER } else { BAD_INPUT });
+    }
     if let Some(error) = cause.downcast_ref::<RecordError>() {
         return error.is_write().then_some(NOT_WRITTEN);
     }
@@ -75,7 +86,6 @@ fn code_of_cause(cause: &(dyn std::error::Error + 'static)) -> Option<u8> {
         return Some(NOT_WRITTEN);
     }
     let solver = cause.is::<ProvisionError>()
-        || cause.is::<ProfileError>()
         || cause.is::<ProcessError>()
         || cause.is::<EvaluateError>()
         || cause.is::<OracleError>()
@@ -117,5 +127,15 @@ mod tests {
         let exists = RecordError::Exists { path: "run".into() };
         assert_eq!(code(&exists.into()), BAD_INPUT);
         assert_eq!(code(&anyhow::anyhow!("no such file")), BAD_INPUT);
+    }
+
+    #[test]
+    fn a_wrong_profile_is_bad_input_and_an_unknown_name_a_missing_solver() {
+        let wrong = || ProfileError::NotAProfile { path: "a".into(), line: 1, reason: "b".into() };
+        assert_eq!(code(&wrong().into()), BAD_INPUT);
+        assert_eq!(code(&ProvisionError::from(wrong()).into()), BAD_INPUT);
+
+        let unknown = ProfileError::UnknownSolver { name: "z4".into(), known: "z3".into() };
+        assert_eq!(code(&ProvisionError::from(unknown).into()), NO_SOLVER);
     }
 }

@@ -18,6 +18,7 @@ pub(crate) mod issue;
 pub(crate) mod list;
 pub(crate) mod markdown;
 pub(crate) mod names;
+pub(crate) mod public;
 pub(crate) mod rank;
 mod related;
 pub(crate) mod severity;

@@ -14,7 +14,7 @@ use anyhow::Context;
 pub(crate) use script_files::{
     ScriptFile, holds_defects, script_files_of, script_files_with_candidates,
 };
-pub(crate) use scripts::{is_standard_input, scripts_at};
+pub(crate) use scripts::{is_script, is_standard_input, scripts_at};
 
 use crate::defects::hunt::outcome::names::{FINDING_JSON, FINDINGS, HUNT};
 use crate::defects::store::views::{CLUSTERS, JSON, PROBABLE, RECORD, REPORT_JSON, SCRIPT};

@@ -19,6 +19,7 @@
 
 mod across;
 pub(crate) mod analysis;
+mod anonymous;
 mod avoidance;
 mod candidates;
 mod census;

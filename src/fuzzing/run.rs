@@ -58,7 +58,7 @@ pub(crate) use error::FuzzRunError;
 pub(crate) use extensions::Extensions;
 pub use feedback::{Feedback, Sample};
 pub(crate) use generators::{Generators, fragment_of};
-pub(crate) use monitor::{Monitor, Progress};
+pub(crate) use monitor::{Doing, Monitor, Progress};
 pub(crate) use result::Report;
 pub(crate) use running::FuzzRun;
 pub(crate) use setup::{Among, CheckSuspects, Examiner, Pace, ScreenTemplates, Setup, Source};

@@ -15,6 +15,7 @@ use crate::defects::reports::candidate::{
     DefectRecord, DefectState, Imported, SearchResult, SearchRun,
 };
 use crate::defects::reports::expenses::{Expense, Purpose};
+use crate::defects::reports::growth::PROGRAM;
 use crate::defects::reports::{Evidence, Member, PatternReport};
 use crate::defects::store::views::{CLUSTERS, CONFIRMATION, CONFIRMED, JSON, REPORT, RUNS, SCRIPT};
 use crate::defects::store::{
@@ -24,6 +25,7 @@ use crate::defects::store::{
 use crate::fuzzing::record::{read_lessons, read_records};
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::Script;
+use msf_support::note;
 use msf_support::storage::{RecordError, names, read_json};
 
 /// What is needed of a defect in the `triage.json` of any format.
@@ -240,6 +242,13 @@ fn examined(
             }
         }
         if is_confirmed {
+            if folder.join(PROGRAM).is_file() {
+                note::once(&format!(
+                    "{} grows with size, but its template was in the lost store: it is now \
+                     examined as a script of one size",
+                    folder.display()
+                ));
+            }
             let (script, report) =
                 (Stored(reported.unwrap_or(found)), evidence_in(&read(REPORT).unwrap_or_default()));
             store.note(

@@ -53,13 +53,18 @@ pub(crate) struct Written {
 pub(crate) fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportError> {
     let study = Study::read(folders)?;
     let plots = Plots::of(&study);
+
+    // The page comes first, because it shows whose the plots are.
+    let page = out.join(PAGE);
+    std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
+    write_atomically(&page, page::html(&study, &plots, out)?.as_bytes())?;
+
     let folder = out.join(PLOTS);
     std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
     let all: Vec<&Figure> = plots.all().collect();
     all.par_iter().try_for_each(|figure| write_figure(figure, &folder))?;
     write_atomically(&folder.join("defects.csv"), &defects::data(&study).csv())?;
-    let page = out.join("report.html");
-    write_atomically(&page, page::html(&study, &plots, out)?.as_bytes())?;
+
     let missing = |figure: &&Figure| {
         figure.drawing.as_ref().err().map(|reason| (figure.name, reason.clone()))
     };
@@ -86,6 +91,9 @@ pub(crate) fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportErro
     write_figure(&plots::releases::figure(matrix), out)
 }
 
+pub(crate) const PAGE: &str = "report.html";
+/// What the page of every release has in its script.
+pub(crate) const MARK: &str = "window.reportErrors";
 pub(crate) const PLOTS: &str = "plots";
 pub(crate) const COMPARISON_PAGE: &str = "compare.html";
 

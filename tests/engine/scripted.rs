@@ -16,8 +16,8 @@ use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Environment, GenerationRow, LineTable};
 use crate::fuzzing::record::{OBSERVATION_LOG, ObservationLog, Recorder, read_lines};
 use crate::fuzzing::run::{
-    Examiner, Extensions, FuzzRun, FuzzRunError, Monitor, Pace, Progress, Report, Setup, Source,
-    restore,
+    Doing, Examiner, Extensions, FuzzRun, FuzzRunError, Monitor, Pace, Progress, Report, Setup,
+    Source, restore,
 };
 use crate::migrations::{read_config, run_with_candidates};
 use msf_smt::generator::general::General;
@@ -432,7 +432,7 @@ pub(crate) fn assert_same_results(one: &Path, other: &Path) {
 struct Quiet;
 
 impl Monitor for Quiet {
-    fn job(&self, _: usize, _: bool) {}
+    fn job(&self, _: usize, _: Doing) {}
     fn evaluated(&self, _: &msf_solvers::evaluate::evaluation::Evaluated, _: &Progress) {}
     fn generation(&self, _: &GenerationRow, _: &Progress) {}
     fn confirmation(&self, _: u32, _: Option<&str>) {}

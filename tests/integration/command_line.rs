@@ -250,7 +250,7 @@ fn reduce_refuses_places_and_limits_before_anything_runs() {
     for out in [&script, &linked] {
         let (code, stderr) = run(&[&reduce[..], &["--out", text(out)]].concat());
         assert_eq!(code, 2, "{stderr}");
-        assert_one_clear_line(&stderr, &["is the script to reduce"]);
+        assert_one_clear_line(&stderr, &["is also an input"]);
         assert_eq!(fs::read_to_string(&script).expect("still there"), WELL_FORMED);
     }
     let (code, stderr) =

@@ -64,7 +64,7 @@ fn each_query_gets_its_verdict_and_names_stay_text() {
     // The other direction needs no new run.
     let runs = count_runs(&folder, "compared");
     let downgrade = format!("compare q --target z3@5.4.2 --reference z3@5.5.0 {limit}");
-    let said = folder.run(&format!("{downgrade} --fail-on-regression"));
+    let said = folder.ends(5, &format!("{downgrade} --fail-on-regression"));
     has(&said, &["|    0 |      0 |    2 |      0 |   2 |", "next: mulstringfuzz fuzz"]);
     assert_eq!(count_runs(&folder, "compared"), runs);
 }
@@ -140,7 +140,7 @@ fn an_unfinished_comparison_replaces_no_finished_one() {
 
     // The folder must not seem to hold the result of other queries.
     folder.write("q/new.smt2", EASY);
-    has(&folder.run(&format!("{compare} --budget 1ms")), &["kept in compared/earlier-1"]);
+    has(&folder.ends(5, &format!("{compare} --budget 1ms")), &["kept in compared/earlier-1"]);
     assert_eq!(folder.read("compared/earlier-1/compare.json"), finished);
     has(&folder.read("compared/compare.md"), &["on 2 queries", "Not finished"]);
     has(&folder.run(&format!("{compare} --known compared/earlier-1")), &["Known already: 1"]);
@@ -180,6 +180,7 @@ fn another_optimum_is_a_regression_unless_the_reference_is_proven_wrong() {
 
     let optima = "the optimum of a is 0 against 5 - epsilon; z3@4.15.3 is wrong";
     has(&compare(1, "4.15.3", "4.8.10"), &["| `a` | opposite |", optima]);
+    assert!(!folder.read("compared/compare.md").contains("optimum of a"));
     has(&compare(0, "4.8.10", "4.15.3"), &["z3@4.15.3 is wrong"]);
 
     let matrix = folder.run("matrix a.smt2 --solver z3@4.8.10 --solver z3@4.15.3");

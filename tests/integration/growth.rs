@@ -2,11 +2,12 @@
 //! speed.
 
 use std::fmt::Write;
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
 use crate::support::folder::{Folder, has};
+use crate::support::timing::wait_until;
 
 const PAIR: &str = "--target cvc5@1.4.2 --reference cvc4";
 const SOLVERS: [&str; 2] = ["cvc5@1.4.2", "cvc4"];
@@ -91,6 +92,8 @@ fn a_larger_size_is_confirmed_if_the_target_answers_the_last_one() {
         break;
     }
     folder.write("out/defects.jsonl", store);
+    // The list would show that the store has lost its confirmation.
+    std::fs::remove_file(folder.path("out/triage.json")).expect("a list");
 
     let list = folder.json(&triage);
     let defect = &list["defects"][0];
@@ -148,6 +151,7 @@ fn a_search_of_templates_is_resumed_replayed_and_reported() {
     let said = folder.run(&format!("fuzz {PAIR} {options} --generations 0 --out run"));
     let first = tried("run");
     has(&said, &[&format!("tried {first} templates")]);
+    has(&folder.run("status run"), &[&format!("generation 0, {first} templates")]);
 
     has(&folder.read("run/summary.md"), &[&format!(": {first} templates, seed")]);
 
@@ -159,4 +163,36 @@ fn a_search_of_templates_is_resumed_replayed_and_reported() {
     folder.run("report run");
     let page = folder.read("run/report/report.html");
     assert!(page.contains("id=\"defects\"") && !page.contains("id=\"pareto\""));
+}
+
+#[test]
+fn a_killed_search_of_templates_keeps_its_clock_and_shows_its_progress() {
+    let folder = Folder::new("", &SOLVERS);
+    let read = |name: &str, key: &str| {
+        let text = std::fs::read_to_string(folder.path(name)).ok()?;
+        serde_json::from_str::<Value>(&text).ok()?[key].as_f64()
+    };
+    let seconds = || read("run/clock.json", "wall_seconds").unwrap_or_default();
+
+    let fuzz = format!("fuzz {PAIR} --generator growth --jobs 1 --no-confirm --no-learn --out run");
+    let mut child = folder.command(&fuzz).stderr(Stdio::null()).spawn().expect("it starts");
+    wait_until("a second is saved", || seconds() >= 1.0);
+    child.kill().expect("it runs");
+    child.wait().expect("it ends");
+
+    let used = seconds();
+    assert!(folder.json("status run")["runs"][0]["elapsed_seconds"].as_f64() >= Some(1.0));
+    folder.run("fuzz --resume run --budget 1s");
+    assert!(read("run/summary.json", "wall_seconds") >= Some(used));
+}
+
+#[test]
+fn other_versions_run_the_last_size() {
+    let folder = Folder::new(&conjunctions(24), &["cvc5@1.4.2", "cvc5@1.4.0", "cvc4"]);
+
+    let list = folder.json(&format!("triage a.smt2 {PAIR} --also cvc5@1.4.0 --out out"));
+    let defect = &list["defects"][0];
+    assert_eq!(defect["kind"], "growth", "{list:#}");
+    assert_eq!(defect["versions"]["solvers"][0], "cvc5@1.4.0", "{defect:#}");
+    has(&folder.read("out/clusters/001/issue.md"), &["1.4.0"]);
 }

@@ -546,6 +546,11 @@ fn an_experiment_goes_on_after_its_program_was_removed() {
     fs::hard_link(env!("CARGO_BIN_EXE_mulstringfuzz"), &program).expect("a link");
     let folder =
         place(&format!("[ -d \"${{0%/*}}/out/runs/only/001\" ] && rm -f '{}'", program.display()));
+    let profiles = folder.path().join("own.toml");
+    let allowed = format!("writable = [\"{}\", ", home.path().display());
+    let text = fs::read_to_string(&profiles).expect("the profiles");
+    fs::write(profiles, text.replace("writable = [", &allowed)).expect("a file");
+
     assert_eq!(three_runs(folder.path(), &program), (Some(0), 3));
     assert!(!program.exists());
 }

@@ -144,6 +144,23 @@ fn cvc5_dumps_what_verifiers_ask_for_after_each_answer() {
 }
 
 #[test]
+fn cvc5_dumps_a_model_after_an_incomplete_search_but_not_after_a_limit() {
+    let script = "(set-logic ALL)(declare-fun g (Int) Int)(assert (forall ((n Int)) (< (g n) n)))\
+                  (check-sat)";
+    for name in ["cvc5@1.4.2", "cvc5@1.1.2"] {
+        for (options, has_model) in
+            [("--dump-models", true), ("--dump-models --rlimit-per=1", false)]
+        {
+            let (_, run) = run(&with_options(name, options), script, RunOptions::default());
+            let output = run.stdout_text();
+
+            assert!(output.starts_with("unknown"), "{name} {options}: {output}");
+            assert_eq!(output.contains("(define-fun g"), has_model, "{name} {options}: {output}");
+        }
+    }
+}
+
+#[test]
 fn a_link_to_a_launcher_works_and_a_copy_advises_to_remove_nothing() {
     let home = tempfile::tempdir().expect("a folder");
     let bin = home.path().join("bin");

@@ -8,20 +8,24 @@ use crate::support::regressions::{ALSO_SLOW, GIVES_UP_ON_SEQUENCES, SLOW};
 use crate::support::shell_solver::write_executable;
 use crate::support::timing::{limit_for, option};
 
-/// Writes `z3`, a release of Z3 that first does `disturbance` on scripts with `word`. `$runs`
-/// counts those, from 1.
+/// Writes `z3`, a release of Z3 that first does `disturbance` on scripts with `word`.
 fn disturbed(folder: &Folder, release: &str, word: &str, disturbance: &str) {
-    let (runs, z3) = (folder.path("runs"), solver(release).executable);
-    let (runs, z3) = (runs.display(), z3.display());
-    folder.write("runs", "");
+    let z3 = solver(release).executable;
+    let z3 = z3.display();
     write_executable(
         &folder.path("z3"),
         &format!(
             "#!/bin/sh\nfor last; do :; done\n\
-             if grep -qs {word} -- \"$last\"; then echo >>'{runs}'; runs=$(wc -l <'{runs}'); \
-             {disturbance}; fi\nexec '{z3}' \"$@\"\n"
+             if grep -qs {word} -- \"$last\"; then {disturbance}; fi\nexec '{z3}' \"$@\"\n"
         ),
     );
+}
+
+/// A disturbance of the first run alone. It leaves a mark, which `--profiles own.toml` allows.
+fn only_once(folder: &Folder, disturbance: &str) -> String {
+    folder.write("own.toml", "[[solver]]\nname = \"z3\"\nlike = \"z3\"\nwritable = [\".\"]\n");
+    let mark = folder.path("disturbed");
+    format!("[ -e '{0}' ] || {{ : >'{0}'; {disturbance}; }}", mark.display())
 }
 
 /// A folder with Z3 5.5.0 as `build/z3`, and the command of a night that runs little besides its
@@ -90,11 +94,11 @@ fn fail_on_defect_fails_once_and_takes_every_earlier_candidate_as_known() {
 #[test]
 fn one_slow_run_does_not_lose_a_defect_on_which_the_target_gives_up() {
     let folder = Folder::new(GIVES_UP_ON_SEQUENCES, &["z3@5.4.2", "cvc5@1.4.2"]);
-    disturbed(&folder, "z3@5.5.0", "seq.extract", "[ $runs != 1 ] || while :; do :; done");
+    disturbed(&folder, "z3@5.5.0", "seq.extract", &only_once(&folder, "while :; do :; done"));
     let limit = option(limit_for("z3@5.4.2", GIVES_UP_ON_SEQUENCES, Duration::from_secs(2)));
     folder.run(&format!(
         "triage a.smt2 --target ./z3 --reference z3@5.4.2 --limit {limit} --confirm-limit {limit} \
-         --no-explain --jobs 1 --out out"
+         --no-explain --jobs 1 --out out --profiles own.toml"
     ));
     has(&folder.read("out/clusters/001/report.json"), &[r#""kind": "gives-up""#]);
 }
@@ -104,8 +108,8 @@ fn z3_does_not_pass_a_test_by_a_run_in_which_a_time_slice_went_by_without_work()
     let folder = Folder::new(SLOW, &[]);
     disturbed(&folder, "z3@5.4.2", "str.in_re", "sleep 2");
     has(&folder.ends(1, "regress a.smt2 --target ./z3"), &["ERROR", "the machine is too busy"]);
-    disturbed(&folder, "z3@5.4.2", "str.in_re", "[ $runs != 1 ] || sleep 2");
-    has(&folder.run("regress a.smt2 --target ./z3"), &["passes 1 of 1"]);
+    disturbed(&folder, "z3@5.4.2", "str.in_re", &only_once(&folder, "sleep 2"));
+    has(&folder.run("regress a.smt2 --target ./z3 --profiles own.toml"), &["passes 1 of 1"]);
 }
 
 #[test]

@@ -38,8 +38,7 @@ fn commands_for_one_script_take_the_whole_log_or_the_script_that_a_line_names() 
     let folder = Folder::new(LOG, &SOLVERS);
     assert_eq!(folder.run("check a.smt2"), "");
 
-    let whole = folder.run(&format!("evaluate a.smt2 {UPGRADE} --json"));
-    has(&whole, &["a log of 2 scripts", "a.smt2:5 names the last", "\"unknown\""]);
+    has(&folder.run("eval a.smt2 --search"), &["a log of 2 scripts", "a.smt2:5 names the last"]);
     has(&folder.run("convert a.smt2 --dialect smtlib-2.6"), &["(exit)\n(declare-fun a () String)"]);
 
     let second = folder.run("convert a.smt2:5 --dialect smtlib-2.6");
@@ -54,7 +53,7 @@ fn an_error_in_one_script_names_the_line_of_the_log_and_stops_no_other() {
     for command in ["check a.smt2", "check a.smt2:5"] {
         has(&folder.ends(2, command), &["a.smt2:7:23: "]);
     }
-    let said = folder.run(&format!("compare a.smt2 {UPGRADE} --fail-on-regression"));
+    let said = folder.ends(5, &format!("compare a.smt2 {UPGRADE} --fail-on-regression"));
     has(&said, &["on 1 query", "skipped a.smt2:7:23: ", "the check is incomplete"]);
 }
 

@@ -61,10 +61,7 @@ fn what_z3_reads_is_run_and_a_misspelled_name_stays_an_error() {
         "d.smt2",
         "(set-logic ALL_SUPPORTED)(declare-const s String)(assert (= s \"a\"))(check-sat)",
     );
-    folder.write(
-        "e.smt2",
-        "(declare-const v Bool)(declare-const v Int)(assert (< 1 (as v Int) 1))(check-sat)",
-    );
+    folder.write("e.smt2", "(declare-const v Bool)(assert (< 1 (+ v 0) 1))(check-sat)");
     folder.write("f.smt2", "(simplify (+ 1 2))");
     let line = "matrix a.smt2 b.smt2 c.smt2 d.smt2 e.smt2 f.smt2 --solver z3@5.5.0";
     let said = folder.run(line);

@@ -16,7 +16,7 @@ fn limit(reference: &str, script: &str) -> String {
 }
 
 /// What a command prints on a machine that has only these releases of Z3.
-fn run_with_only(folder: &Folder, releases: &[&str], line: &str) -> String {
+fn run_with_only(folder: &Folder, releases: &[&str], code: i32, line: &str) -> String {
     let packages = folder.path("cache/packages");
     std::fs::create_dir_all(&packages).expect("a folder");
     for name in releases.iter().map(|release| format!("z3-solver-{release}.0")) {
@@ -30,7 +30,7 @@ fn run_with_only(folder: &Folder, releases: &[&str], line: &str) -> String {
     let output = folder.command(line).env("MULSTRINGFUZZ_CACHE", folder.path("cache")).output();
     let output = output.expect("the program starts");
     let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-    assert!(output.status.success(), "{line}: {said}");
+    assert_eq!(output.status.code(), Some(code), "{line}: {said}");
     said
 }
 
@@ -40,7 +40,7 @@ fn without_a_quick_solver_a_script_is_located_and_with_one_it_is_a_defect() {
     let folder = Folder::new(&padded, &["z3@5.4.2", "z3@5.5.0"]);
     let common = format!("a.smt2 --target z3@5.5.0 --limit {}", limit("z3@5.4.2", SLOW));
 
-    let said = run_with_only(&folder, &["5.5.0"], &format!("triage {common} --fail-on-defect"));
+    let said = run_with_only(&folder, &["5.5.0"], 5, &format!("triage {common} --fail-on-defect"));
     has(&said, &["No defect without a quick reference, but 1 cause", "| no reference |"]);
     let report = folder.read("triaged/clusters/001/report.md");
     has(&report, &["**no defect**", "str.in_re", "It is in `"]);
@@ -48,9 +48,9 @@ fn without_a_quick_solver_a_script_is_located_and_with_one_it_is_a_defect() {
     assert!(!folder.path("triaged/issue.md").exists());
 
     let reduce = format!("reduce {common} --keep slow --max-tests 4 --confirm-limit 0s");
-    has(&run_with_only(&folder, &["5.5.0"], &reduce), &["slow, without a reference"]);
+    has(&run_with_only(&folder, &["5.5.0"], 0, &reduce), &["slow, without a reference"]);
 
-    let said = run_with_only(&folder, &["5.4.2"], &format!("triage {common} --no-explain"));
+    let said = run_with_only(&folder, &["5.4.2"], 0, &format!("triage {common} --no-explain"));
     has(&said, &["z3@5.4.2 is the reference", "1 confirmed"]);
     has(&folder.read("triaged-1/clusters/001/report.md"), &["**no defect**"]);
 }
@@ -64,7 +64,7 @@ fn a_newer_release_is_the_reference_if_the_older_one_is_slow_too() {
     let limit = option(ample_for(&solver("z3@5.5.0"), script));
 
     let triage = format!("triage a.smt2 --target z3@4.12.2 --limit {limit} --budget 2s");
-    let said = run_with_only(&folder, &["4.8.10", "4.12.2", "5.5.0"], &triage);
+    let said = run_with_only(&folder, &["4.8.10", "4.12.2", "5.5.0"], 0, &triage);
     has(&said, &["z3@5.5.0 is the reference"]);
 }
 

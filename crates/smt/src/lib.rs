@@ -9,4 +9,5 @@ pub mod text; // a file as people save it → its text
 pub mod semantics; // the values of terms under a model
 pub mod generator; // fresh scripts
 pub mod operator; // crossover and mutation
+pub mod anonymous; // a script without the user's words
 pub mod template; // small scripts that grow to any size

@@ -23,6 +23,7 @@ mod smaller;
 mod mutation;
 mod repetitions;
 mod inference;
+mod renaming;
 
 pub use measure::Measure;
 pub use rules::Rule;

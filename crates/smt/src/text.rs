@@ -6,6 +6,7 @@
 
 mod characters;
 mod compression;
+mod includes;
 pub mod log;
 
 use std::fs::File;
@@ -15,7 +16,8 @@ use std::path::Path;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseError, ParseOptions, parse, parse_lenient};
 use crate::smtlib::script::Script;
-pub use compression::{decompress, read_bytes, uncompressed_name};
+pub use compression::{MOST_BYTES, decompress, read_bytes, uncompressed_name};
+pub use includes::expand_includes;
 
 /// What comments and literals look like.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,6 +36,7 @@ pub fn read_settings(file: &Path) -> io::Result<String> {
 /// The text in the bytes of a file, without its byte order mark.
 pub fn decode(bytes: &[u8], file: &str, syntax: Syntax) -> Result<String, ParseError> {
     let (text, encoding, is_damaged) = encoding_rs::UTF_8.decode(bytes);
+    log::check_length(&text, file)?;
     characters::check(&text, file, syntax, is_damaged.then_some(encoding.name()))?;
     Ok(text.into_owned())
 }

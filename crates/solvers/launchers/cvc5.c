@@ -249,25 +249,41 @@ static bool declares(const char *name) {
   return begins(name, names);
 }
 
+/* Runs a command of our own. The next command takes back the text that it returns. */
+static const char *invoke(const char *text, Cvc5 *solver, Cvc5SymbolManager *symbols) {
+  /* The text may belong to the parser, so that lives until the next call. */
+  static Cvc5InputParser *parser;
+  if (parser) cvc5_parser_delete(parser);
+  parser = cvc5_parser_new(solver, symbols);
+  cvc5_parser_set_str_input(parser, SMT_LIB, text, "dump");
+
+  const char *message = NULL;
+  Cvc5Command command = cvc5_parser_next_command(parser, &message);
+  if (!command) fail("", message ? message : text);
+
+  const char *printed = cvc5_cmd_invoke(command, solver, symbols);
+  check();
+  return printed;
+}
+
+static bool is_on(Cvc5 *solver, const char *option) { return !strcmp(cvc5_get_option(solver, option), "true"); }
+
 /* Prints what the options ask for after this answer. */
 static void dump_after(const char *printed, Cvc5 *solver, Cvc5SymbolManager *symbols) {
   /* The next command takes back the text. */
   char answer[16];
   snprintf(answer, sizeof answer, "%s", printed);
 
+  /* An incomplete search has a model too, unlike one that a limit has stopped. */
+  if (!strncmp(answer, "unknown", 7) && is_on(solver, "dump-models") &&
+      strstr(invoke("(get-info :reason-unknown)", solver, symbols), "incomplete"))
+    strcpy(answer, "sat\n");
+
   for (size_t i = 0; i < sizeof dumps / sizeof *dumps; i++) {
-    if (strcmp(answer, dumps[i].answer) || strcmp(cvc5_get_option(solver, dumps[i].option), "true")) continue;
+    if (strcmp(answer, dumps[i].answer) || !is_on(solver, dumps[i].option)) continue;
 
-    Cvc5InputParser *parser = cvc5_parser_new(solver, symbols);
-    cvc5_parser_set_str_input(parser, SMT_LIB, dumps[i].command, dumps[i].option);
-    const char *message = NULL;
-    Cvc5Command command = cvc5_parser_next_command(parser, &message);
-    if (!command) fail("", message ? message : dumps[i].command);
-
-    fputs(cvc5_cmd_invoke(command, solver, symbols), stdout);
-    check();
+    fputs(invoke(dumps[i].command, solver, symbols), stdout);
     fflush(stdout);
-    cvc5_parser_delete(parser);
   }
 }
 

@@ -53,14 +53,24 @@ def read_arguments(solver):
     return options, files[0]
 
 
+def invoke(command, solver, symbols):
+    """What a command of our own prints."""
+    parser = cvc5.InputParser(solver, symbols)
+    parser.setIncrementalStringInput(cvc5.InputLanguage.SMT_LIB_2_6, "dump")
+    parser.appendIncrementalStringInput(command)
+    return text(parser.nextCommand().invoke(solver, symbols))
+
+
 def dump_after(printed, solver, symbols):
     """Prints what the options ask for after this answer."""
+    # An incomplete search has a model too, unlike one that a limit has stopped.
+    may_have_model = printed.startswith("unknown") and solver.getOption("dump-models") == "true"
+    if may_have_model and "incomplete" in invoke("(get-info :reason-unknown)", solver, symbols):
+        printed = "sat\n"
+
     for option, (answer, command) in DUMPS.items():
         if printed == answer and solver.getOption(option) == "true":
-            parser = cvc5.InputParser(solver, symbols)
-            parser.setIncrementalStringInput(cvc5.InputLanguage.SMT_LIB_2_6, option)
-            parser.appendIncrementalStringInput(command)
-            say(text(parser.nextCommand().invoke(solver, symbols)))
+            say(invoke(command, solver, symbols))
 
 
 def main():

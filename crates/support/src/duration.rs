@@ -56,6 +56,12 @@ pub fn parse_duration(text: &str) -> Result<Duration, DurationError> {
     Duration::try_from_secs_f64((milliseconds * 1e3).round() / 1e6).map_err(|_| bad())
 }
 
+/// Rounds seconds to the microsecond, for printing. [`Duration::as_secs_f64`] makes
+/// 1.8900000000000001 of 1890 ms.
+pub fn round_seconds(seconds: f64) -> f64 {
+    (seconds * 1e6).round() / 1e6
+}
+
 /// Writes a duration so that [`parse_duration`] reads it back, to the microsecond: `1h30m`, `5s`,
 /// `0.5ms`.
 pub fn format_duration(duration: Duration) -> String {
@@ -125,6 +131,12 @@ pub mod optional {
 mod tests {
     use super::*;
     use proptest::prelude::*;
+
+    #[test]
+    fn printed_seconds_have_no_stray_digits() {
+        let seconds = Duration::from_millis(1890).as_secs_f64();
+        assert_eq!(round_seconds(seconds).to_string(), "1.89");
+    }
 
     #[test]
     fn reads_what_people_write() {

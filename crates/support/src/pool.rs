@@ -68,6 +68,12 @@ impl<'a, T: Send> Pool<'a, T> {
         let result = self.results.recv().expect("the threads live as long as the pool");
         result.unwrap_or_else(|panic| resume_unwind(panic))
     }
+
+    /// The same, but `None` if no result comes within this time.
+    pub fn wait_at_most(&self, time: std::time::Duration) -> Option<T> {
+        let result = self.results.recv_timeout(time).ok()?;
+        Some(result.unwrap_or_else(|panic| resume_unwind(panic)))
+    }
 }
 
 impl<T> Drop for Pool<'_, T> {

@@ -11,13 +11,12 @@ use super::closing::{offer, see};
 use crate::commands::exit::Status;
 use crate::commands::job::compare::{self as job, CompareRequest, Depth, Ended};
 use crate::commands::job::write_json;
-use crate::defects::compare::{Compared, Pair, Verdict};
+use crate::defects::compare::{Compared, Pair};
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::duration::parse_duration;
 use msf_support::number::positive;
 use msf_support::offer::Offer;
-use msf_support::stderr::say;
 use msf_support::threads::cores;
 
 /// What `--help` prints below the options.
@@ -78,7 +77,8 @@ pub(crate) struct CompareArgs {
     /// are used again
     #[arg(long, short, value_name = "DIR", default_value = "compared", help_heading = "Output")]
     out: PathBuf,
-    /// Exit with code 1 if the target is worse on a query that is not known
+    /// Exit with code 1 if the target is worse on a query that is not known, and else with 5 if a
+    /// query is unsettled, unreadable or refused by both, or none is compared
     #[arg(long, help_heading = "Output")]
     fail_on_regression: bool,
     /// Print the result as JSON
@@ -139,20 +139,9 @@ pub(crate) fn run(
         write_json(output, &compared)?;
     }
 
-    if args.fail_on_regression && compared.count(Verdict::Unsettled) > 0 {
-        say!("warning: the check is incomplete, because some queries are unsettled");
-    }
-    if args.fail_on_regression && !compared.left_out.is_empty() {
-        say!("warning: the check is incomplete, because some scripts are skipped");
-    }
     see(job::pages(&args.out));
     offer(&args.choose_next(request, &compared));
 
-    Ok(if interrupt.is_set() {
-        Status::Interrupted
-    } else if args.fail_on_regression && has_new_regression {
-        Status::DefectsFound
-    } else {
-        Status::Done
-    })
+    let gate = job::sum_up(&compared, has_new_regression);
+    Ok(gate.close(args.fail_on_regression, interrupt.is_set()))
 }

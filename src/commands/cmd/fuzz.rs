@@ -226,11 +226,12 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "FILE", help_heading = OUTPUT)]
     pub(crate) config: Option<PathBuf>,
     /// Exit with code 1 if a defect is confirmed, or the run's hunt finds target or reference
-    /// wrong; not for what is --known
+    /// wrong; not for what is --known. Else exit with 5 if no script ran, or crashes ended the
+    /// search
     #[arg(long, help_heading = OUTPUT)]
     pub(crate) fail_on_defect: bool,
     /// Exit with code 1 only for what is new and worse in the target than in the reference; --known
-    /// then leaves out only confirmed causes
+    /// then leaves out only confirmed causes. Code 5 is as with --fail-on-defect
     #[arg(long, conflicts_with_all = ["replay", "fail_on_defect"], help_heading = OUTPUT)]
     pub(crate) fail_on_regression: bool,
     /// Print the summary as JSON
@@ -372,12 +373,7 @@ pub(crate) fn run(
     let fuzzed = job::run(|| args.course(&out), &args.afterwards(), interrupt)
         .map_err(|error| args.with_line(error))?;
     fuzzed.print(args.json, output).context("cannot write the summary")?;
-    Ok(match () {
-        () if fuzzed.is_interrupted => Status::Interrupted,
-        () if args.fail_on_defect && (fuzzed.summary.defects > 0 || fuzzed.failures.others > 0) => {
-            Status::DefectsFound
-        }
-        () if args.fail_on_regression && fuzzed.failures.regressions > 0 => Status::DefectsFound,
-        () => Status::Done,
-    })
+
+    let is_asked = args.fail_on_defect || args.fail_on_regression;
+    Ok(fuzzed.sum_up(args.fail_on_regression).close(is_asked, fuzzed.is_interrupted))
 }

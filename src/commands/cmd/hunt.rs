@@ -138,7 +138,8 @@ pub(crate) struct HuntArgs {
     /// --lists
     #[arg(long, help_heading = OUTPUT)]
     pub print_lists: bool,
-    /// Exit with code 1 if there is any finding
+    /// Exit with code 1 if there is any finding, and else with 5 if no answer was judged, or
+    /// --strategy none left a seed unchecked
     #[arg(long, help_heading = OUTPUT)]
     pub fail_on_defect: bool,
     /// Print the result as JSON
@@ -283,11 +284,7 @@ pub(crate) fn run(
             offer(&matrix.with("--solver", outcome.solvers_to_compare()));
         }
     }
-    Ok(match outcome.defects.is_empty() {
-        _ if is_interrupted => Status::Interrupted,
-        false if args.fail_on_defect => Status::DefectsFound,
-        _ => Status::Done,
-    })
+    Ok(hunted.sum_up().close(args.fail_on_defect, is_interrupted))
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use anyhow::{Context, bail};
 use serde::Serialize;
 
+use crate::commands::job::place::check_folder_of_page;
 use crate::report::{self, Written};
 
 /// What `--help` prints below the options.
@@ -56,6 +57,7 @@ pub(crate) fn run(args: &ReportArgs, output: &mut dyn Write) -> anyhow::Result<(
         (None, [one]) => one.join("report"),
         (None, _) => bail!("several DIRs need --out FOLDER for their common report"),
     };
+    check_folder_of_page(&out, "a report", report::PAGE, report::MARK)?;
     let written = report::write(&args.folders, &out)?;
     print(&written, args.json, output).context("cannot print the report's path")
 }

@@ -99,7 +99,8 @@ pub(crate) struct TriageArgs {
     /// updates the run
     #[arg(long, short, value_name = "DIR", default_value = "triaged", help_heading = OUTPUT)]
     pub out: PathBuf,
-    /// Exit with code 1 if a defect is confirmed, here or by the run that found it
+    /// Exit with code 1 if a defect is confirmed, here or by the run that found it, and else with 5
+    /// if a script is unsettled, unreadable or refused
     #[arg(long, help_heading = OUTPUT)]
     pub fail_on_defect: bool,
     /// Print the result as JSON: the defects, and what was dropped and why
@@ -180,9 +181,5 @@ pub(crate) fn run(
     let reference = is_settled.then_some(&request.reference);
     let continuation = list.stopped.map(|_| request.continuation(reference));
     continuation.iter().chain(&next(&request, &list)).for_each(offer);
-    Ok(match () {
-        () if interrupt.is_set() => Status::Interrupted,
-        () if args.fail_on_defect && list.confirmed() > 0 => Status::DefectsFound,
-        () => Status::Done,
-    })
+    Ok(job::sum_up(&list).close(args.fail_on_defect, interrupt.is_set()))
 }

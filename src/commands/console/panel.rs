@@ -37,8 +37,10 @@ pub(super) struct Shown {
 /// What the jobs of a run do.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Activity {
-    /// How many evaluate a script.
+    /// How many evaluate a script or a template.
     pub(super) searching: usize,
+    /// Whether one checks a suspect answer.
+    pub(super) is_checking: bool,
     /// The numbers of candidates.
     pub(super) confirming: Vec<u32>,
     pub(super) examining: Vec<u32>,
@@ -150,7 +152,9 @@ fn candidates(progress: &Progress, last_find: Option<Duration>) -> Vec<String> {
 
 fn coverage(progress: &Progress, growth: Option<(u64, usize)>) -> String {
     let lines = match progress.lines {
-        None => return "not measured".to_owned(),
+        None => {
+            return progress.blocks.map_or("not measured".to_owned(), |it| tallied(it, "block"));
+        }
         Some(0) => return "unknown until generation 0 ends".to_owned(),
         Some(lines) => tallied(lines, "line"),
     };
@@ -170,14 +174,21 @@ fn scores(shown: &Shown) -> Vec<String> {
 }
 
 fn activity(activity: &Activity) -> Vec<String> {
-    let Activity { searching, confirming, examining } = activity;
+    let Activity { searching, is_checking, confirming, examining } = activity;
     let steps = |verb: &str, numbers: &[u32]| {
         let numbers: Vec<String> = numbers.iter().map(|number| format!("{number:03}")).collect();
         (!numbers.is_empty()).then(|| format!("{verb} {}", numbers.join(" ")))
     };
 
-    let search = format!("searching with {}", counted(*searching, "job"));
-    let parts = [Some(search), steps("confirming", confirming), steps("examining", examining)];
+    let parts = [
+        (*searching > 0).then(|| format!("searching with {}", counted(*searching, "job"))),
+        steps("confirming", confirming),
+        steps("examining", examining),
+        is_checking.then(|| "checking an answer".to_owned()),
+    ];
+    if parts.iter().all(Option::is_none) {
+        return vec!["choosing the next scripts".to_owned()];
+    }
     parts.into_iter().flatten().collect()
 }
 
@@ -229,7 +240,12 @@ mod tests {
             growth: Some((12, 10)),
             last_find: Some(Duration::from_secs(21)),
             newest: Some((Duration::from_secs(61), assertion.to_owned())),
-            activity: Activity { searching: 5, confirming: vec![1], examining: vec![4, 6] },
+            activity: Activity {
+                searching: 5,
+                is_checking: false,
+                confirming: vec![1],
+                examining: vec![4, 6],
+            },
             ..shown()
         }
     }
@@ -278,8 +294,23 @@ mod tests {
         candidates  6 candidates, 1 refuted
         coverage    15,000 lines
         front       7 scripts, best t-score 9.98, mean 4.50
-        now         searching with 0 jobs
+        now         choosing the next scripts
         ");
+    }
+
+    #[test]
+    fn blocks_are_coverage_and_a_job_that_does_not_search_says_what_it_does() {
+        let rows = panel(
+            &Shown {
+                progress: Progress { lines: None, blocks: Some(138_792), ..shown().progress },
+                activity: Activity { is_checking: true, ..Activity::default() },
+                ..shown()
+            },
+            NARROW,
+        );
+
+        assert_eq!(rows[7], "coverage    138,792 blocks");
+        assert_eq!(rows[9], "now         checking an answer");
     }
 
     #[test]
@@ -312,6 +343,7 @@ mod tests {
             growth: Some((1_234_567, 10)),
             activity: Activity {
                 searching: 128,
+                is_checking: false,
                 confirming: vec![7],
                 examining: vec![12_345; 127],
             },

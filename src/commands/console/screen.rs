@@ -10,7 +10,7 @@ use parking_lot::{Mutex, MutexGuard};
 use super::hunting::HuntStatus;
 use super::panel::{Activity, Shown, panel};
 use super::terminal::Terminal;
-use crate::fuzzing::run::{Progress, Usage};
+use crate::fuzzing::run::{Doing, Progress, Usage};
 use msf_support::stderr::say;
 
 /// How often the status is drawn again when nothing happens.
@@ -46,8 +46,8 @@ pub(super) struct Standing {
     /// When the newest distinct defect was found, and its first assertion.
     pub(super) newest: Option<(Instant, String)>,
     pub(super) usage: Usage,
-    /// Whether each job evaluates a script.
-    pub(super) evaluating: Vec<bool>,
+    /// What each job does.
+    pub(super) jobs: Vec<Doing>,
     /// The candidates that are confirmed now.
     pub(super) confirming: Vec<u32>,
     /// Those that take another step.
@@ -97,7 +97,8 @@ impl Standing {
 
     fn activity(&self) -> Activity {
         Activity {
-            searching: self.evaluating.iter().filter(|&&is_busy| is_busy).count(),
+            searching: self.jobs.iter().filter(|&&it| it == Doing::Searching).count(),
+            is_checking: self.jobs.contains(&Doing::Checking),
             confirming: self.confirming.clone(),
             examining: self.examining.clone(),
         }

@@ -11,7 +11,9 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use crate::commands::console::Console;
+use crate::commands::gate::{Gate, describe_gap};
 use crate::defects::compare::{Compared, Pair, Row, Verdict};
+use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::reports::Stopped;
 use folder::Folder;
 pub(crate) use folder::pages;
@@ -106,6 +108,30 @@ pub(crate) struct Ended {
     pub(crate) has_new_regression: bool,
 }
 
+/// What `--fail-on-regression` goes by. A query on which both solvers time out is settled, and one
+/// that only the reference refuses cannot be a regression.
+pub(crate) fn sum_up(compared: &Compared, has_new_regression: bool) -> Gate {
+    let outcomes = || compared.queries.iter().map(|row| &row.outcome);
+    let refused = outcomes().filter(|it| it.is_run_by_neither()).count();
+    let unreadable = compared.left_out.iter().filter(|it| !it.reason.contains(NO_QUERY)).count();
+    let unsettled = if compared.has_all_verdicts {
+        "left unsettled (see the details in compare.md)"
+    } else {
+        "left unsettled by the budget"
+    };
+
+    let gaps = [
+        describe_gap(compared.count(Verdict::Unsettled), unsettled),
+        describe_gap(unreadable, "could not be read"),
+        describe_gap(refused, "refused by both solvers, or crashed them"),
+    ];
+    Gate {
+        has_found: has_new_regression,
+        has_checked: compared.queries.iter().any(|it| it.regression || it.scored_runs().is_some()),
+        gaps: gaps.into_iter().flatten().collect(),
+    }
+}
+
 /// Compares, and writes the results after each step. `on_verdicts` gets them before the causes are
 /// looked for.
 pub(crate) fn run(
@@ -115,9 +141,13 @@ pub(crate) fn run(
 ) -> anyhow::Result<Ended> {
     note::show_only_a_few();
     folder::check(request)?;
+
+    // Reading a long log counts against the budget, and installing a solver does not.
+    let began = Instant::now();
     let files = queries::list(request)?;
+    let left = request.budget.map(|budget| budget.saturating_sub(began.elapsed()));
     let builds = Build::find_both(request, interrupt)?;
-    let deadline = request.budget.and_then(|budget| Instant::now().checked_add(budget));
+    let deadline = left.and_then(|left| Instant::now().checked_add(left));
 
     let folder = Folder::open(request, &builds, &files)?;
     let helpers = solvers::find_helpers(request, &builds)?;

@@ -9,6 +9,7 @@ use anyhow::{bail, ensure};
 use crate::defects::results::scripts_at;
 use msf_support::failure::{AlreadyReported, NotWritten};
 use msf_support::stderr::say;
+use msf_support::storage::file::replace;
 
 /// Why scripts could not be put where the user wants them.
 #[derive(Debug, thiserror::Error)]
@@ -24,7 +25,10 @@ pub(crate) enum OutputError {
 
 /// Writes one script to the file that the user names for it.
 pub(crate) fn write_one(path: &Path, text: &str) -> Result<(), NotWritten> {
-    fs::write(path, text).map_err(|source| NotWritten { path: path.to_owned(), source })
+    // A full disk must not cost an earlier result. A new file has none, and is spared the wait.
+    let written =
+        if path.exists() { replace(path, text.as_bytes()) } else { fs::write(path, text) };
+    written.map_err(|source| NotWritten { path: path.to_owned(), source })
 }
 
 /// Does the `work` of one script for all that `input` means. A script goes to `out`; the scripts

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-use crate::commands::job::input::{load_theories, read};
+use crate::commands::job::input::{load_theories, read, read_without_solver};
 use crate::defects::oracle::model_search;
 use crate::defects::oracle::queries::{alone, in_force};
 use msf_smt::operator::declarations::assertion_indices;
@@ -93,7 +93,7 @@ pub(crate) fn run(
         "the script and the model cannot both be standard input"
     );
     load_theories(&args.theory)?;
-    let text = read(&args.file)?;
+    let text = read_without_solver(&args.file)?;
     let script = parse_file(&args.file, &text, None)?;
     let name = find_origin(&args.file).0.display().to_string();
     let printed = read(model)?;
@@ -166,7 +166,7 @@ pub(crate) fn run(
 /// Searches for a small model of a file: what is printed of it.
 pub(crate) fn search(file: &Path, theories: &[PathBuf]) -> anyhow::Result<Vec<u8>> {
     load_theories(theories)?;
-    let script = parse_file(file, &read(file)?, None)?;
+    let script = parse_file(file, &read_without_solver(file)?, None)?;
     Ok(model_search::answer(&script, &|| false).1.into_bytes())
 }
 

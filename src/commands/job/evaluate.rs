@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 
-use crate::commands::job::input::{read_script, with_query};
+use crate::commands::job::input::{read_script, split_file, with_query};
 use crate::commands::job::instrumented::{soft_limit, twin_or_reason};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::defects::results::scripts_at;
@@ -208,7 +208,7 @@ fn read_all(args: &EvaluateRequest) -> (Vec<Input>, Vec<Option<Entry>>) {
                 continue;
             }
         };
-        for file in files {
+        for file in files.into_iter().flat_map(split_file) {
             match read_script(&file)
                 .and_then(|(script, bytes)| Ok((with_query(&file, script)?, bytes)))
             {

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::input::read;
+use super::place::check_folder_of_page;
 use super::users_script::Reader;
 use crate::defects::explain::explainer::{Explainer, Limits, Observed};
 use crate::defects::explain::{
@@ -18,7 +19,8 @@ use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::explanation::{how_it_grows, where_time_goes};
-use crate::defects::reports::growth::{GrowthReport, PROGRAM};
+use crate::defects::reports::growth::GrowthReport;
+use crate::defects::reports::names::with_short_names;
 use crate::report;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
@@ -147,6 +149,9 @@ impl Explained {
     }
 
     fn write(&self, folder: &Path) -> anyhow::Result<()> {
+        // This comes first, because it shows whose the other files are.
+        write_atomically(&folder.join(EXPLANATION), self.markdown(true).as_bytes())?;
+
         let growth = &self.growth;
         if let Some(template) = &self.template {
             report::write_growth_of_template(
@@ -154,15 +159,15 @@ impl Explained {
                 [&growth.target, &growth.reference],
                 folder,
             )?;
-            write_atomically(&folder.join(PROGRAM), template.python.as_bytes())?;
         } else {
             report::write_growth(growth, folder)?;
         }
 
         if let Some(graph) = self.location.flame_graph() {
+            let graph = with_short_names(&graph, &[&growth.target, &growth.reference]);
             write_atomically(&folder.join(FLAME_GRAPH), graph.as_bytes())?;
         }
-        Ok(write_atomically(&folder.join(EXPLANATION), self.markdown(true).as_bytes())?)
+        Ok(())
     }
 
     pub(crate) fn json(&self) -> serde_json::Result<String> {
@@ -207,6 +212,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         args.against.as_deref().map(|file| reader.whole(file, &read(file)?)).transpose()?;
     let relative = relative.map(|script| with_only(&script, &[]).into_owned());
     if let Some(folder) = &args.out {
+        check_folder_of_page(folder, "an explanation", EXPLANATION, "## Where the time goes")?;
         // What cannot be written must show now, not after a minute of runs.
         std::fs::create_dir_all(folder)
             .map_err(|source| NotWritten { path: folder.clone(), source })?;
@@ -258,8 +264,16 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         explainer.growth(&script, &prover, &reference, &pool, judge)?
     };
 
-    let template = growing.and_then(|it| GrowthReport::of(&it, target.profile.dialect));
+    let template = growing.as_ref().and_then(|it| GrowthReport::of(it, target.profile.dialect));
     let explained = Explained { where_time_goes, growth, location, against, quantifiers, template };
-    args.out.iter().try_for_each(|folder| explained.write(folder))?;
+
+    if let Some(folder) = &args.out {
+        explained.write(folder)?;
+        let programs =
+            growing.map(|it| template::make_programs(&it, solvers, args.limit, interrupt));
+        for (name, text) in programs.transpose()?.unwrap_or_default() {
+            write_atomically(&folder.join(name), text.as_bytes())?;
+        }
+    }
     Ok(explained)
 }

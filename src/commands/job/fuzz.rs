@@ -17,6 +17,7 @@ pub(super) mod unchecked;
 use std::path::{Path, PathBuf};
 
 use crate::commands::console::Console;
+use crate::commands::gate::Gate;
 use crate::defects::store::import::Scope;
 use crate::fuzzing::record::format::Summary;
 use crate::fuzzing::run::{Extensions, StopReason, Usage};
@@ -46,11 +47,23 @@ pub(crate) struct Fuzzed {
     pub(crate) replayed: Option<PathBuf>,
     /// Whether the user interrupted it.
     pub(crate) is_interrupted: bool,
-    pub(crate) failures: aftermath::Failures,
+    failures: aftermath::Failures,
     /// Up to the end of the search.
     usage: Usage,
     /// The file of profiles, which the run does not record.
     profiles: Option<PathBuf>,
+}
+
+impl Fuzzed {
+    /// What `--fail-on-defect` goes by, or `--fail-on-regression`.
+    pub(crate) fn sum_up(&self, only_regressions: bool) -> Gate {
+        let has_found = if only_regressions {
+            self.failures.regressions > 0
+        } else {
+            self.summary.defects > 0 || self.failures.others > 0
+        };
+        Gate { has_found, ..job_summary::sum_up_search(&self.root, &self.summary) }
+    }
 }
 
 /// The patterns at the paths of `--known`, as settings hold them.

@@ -19,6 +19,7 @@ use std::time::{Duration, Instant};
 
 use super::solvers::provided;
 use crate::commands::console::Console;
+use crate::commands::gate::{Gate, describe_gap};
 use crate::defects::hunt::choices::StrategyName;
 use crate::defects::hunt::lists::Lists;
 use crate::defects::hunt::outcome::Outcome;
@@ -50,12 +51,37 @@ pub(crate) struct Hunted {
     pub outcome: Outcome,
     /// The folder that has it.
     pub out: PathBuf,
+    strategy: StrategyName,
 }
 
 impl Hunted {
     /// Whether the user interrupted it.
     pub(crate) fn is_interrupted(&self) -> bool {
         self.outcome.ended == Some(Ended::Interrupted)
+    }
+
+    /// What `--fail-on-defect` goes by. Only without a strategy are the seeds themselves to be
+    /// checked. Otherwise they are material for a search, which has no end.
+    pub(crate) fn sum_up(&self) -> Gate {
+        let Outcome { tally, defects, ended, .. } = &self.outcome;
+        let has_checked = tally.judged > 0 || !defects.is_empty() || !tally.known.is_empty();
+
+        let mut gaps = Vec::new();
+        if self.strategy == StrategyName::None {
+            let failed = tally.unreadable_seeds as usize + tally.internal_errors.len();
+            gaps.extend(describe_gap(failed, "could not be read or run"));
+            gaps.extend(describe_gap(tally.refused as usize, "refused by too many solvers"));
+
+            let unjudged = tally.scripts.saturating_sub(tally.judged + tally.refused);
+            gaps.extend(describe_gap(unjudged as usize, "without enough answers to judge them"));
+            if *ended != Some(Ended::Seeds) {
+                gaps.push("the hunt reached -n or its budget, so seeds may be left".to_owned());
+            }
+        }
+        if !has_checked {
+            gaps.push("no script got enough answers to judge them".to_owned());
+        }
+        Gate { has_found: !defects.is_empty(), has_checked, gaps }
     }
 }
 
@@ -69,11 +95,12 @@ pub(crate) fn run(request: &HuntRequest, interrupt: &Interrupt) -> anyhow::Resul
     let profiles = known_profiles(asked.args.profiles.as_deref(), &Cache::locate()?)?;
     let lists = lists::read(asked.args.lists.as_deref())?;
     let solvers = Solvers::of(&asked.args, &profiles, &lists, interrupt)?;
+    let strategy = asked.args.strategy;
     let begun = asked.begin(&solvers.provers)?;
     let (outcome, result) = begun.hunt(&solvers, &profiles, &lists, interrupt)?;
     result?;
     begun.check_that_seeds_were_read(&outcome)?;
-    Ok(Hunted { outcome, out: begun.out })
+    Ok(Hunted { outcome, out: begun.out, strategy })
 }
 
 impl Begun {
@@ -107,6 +134,7 @@ impl Begun {
             seed: args.seed,
             before: before.clone(),
             helpers: Vec::new(),
+            is_generated: args.seeds.is_empty(),
             deadline: left.and_then(|left| Instant::now().checked_add(left)),
         };
         let model_prover =

@@ -46,8 +46,13 @@ pub(crate) fn restore_standard_input(text: &str) {
 
 /// Opens a file, a pipe or standard input.
 pub(crate) fn open(file: &Path) -> io::Result<Box<dyn Read + Send>> {
+    open_up_to(file, u64::MAX)
+}
+
+/// The same, but a pipe ends after `most` bytes, because it is kept in memory.
+fn open_up_to(file: &Path, most: u64) -> io::Result<Box<dyn Read + Send>> {
     if is_standard_input(file) || file.metadata().is_ok_and(|it| it.file_type().is_fifo()) {
-        return Ok(Box::new(io::Cursor::new(read_pipe(file)?)));
+        return Ok(Box::new(io::Cursor::new(read_pipe(file, most)?)));
     }
     if file.is_dir() {
         return Err(io::Error::new(io::ErrorKind::IsADirectory, "expected one file, not a folder"));
@@ -55,30 +60,47 @@ pub(crate) fn open(file: &Path) -> io::Result<Box<dyn Read + Send>> {
     Ok(Box::new(File::open(file)?))
 }
 
-fn read_pipe(pipe: &Path) -> io::Result<Arc<[u8]>> {
+fn read_pipe(pipe: &Path, most: u64) -> io::Result<Arc<[u8]>> {
     let mut pipes = PIPES.lock();
     if !pipes.contains_key(pipe) {
-        let bytes = if is_standard_input(pipe) { all_of(io::stdin()) } else { std::fs::read(pipe) };
-        pipes.insert(pipe.to_owned(), bytes?.into());
+        let reader: Box<dyn Read> = if is_standard_input(pipe) {
+            Box::new(io::stdin())
+        } else {
+            Box::new(File::open(pipe)?)
+        };
+        let mut bytes = Vec::new();
+        reader.take(most).read_to_end(&mut bytes)?;
+        pipes.insert(pipe.to_owned(), bytes.into());
     }
     Ok(Arc::clone(&pipes[pipe]))
-}
-
-fn all_of(mut reader: impl Read) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    reader.read_to_end(&mut bytes)?;
-    Ok(bytes)
 }
 
 /// The text of a file, of standard input, or of one script of a log. A whole log becomes one
 /// script, so that no query is left out. Commands that take many scripts split logs first.
 pub(crate) fn read(file: &Path) -> anyhow::Result<String> {
-    let text = read_unchanged(file)?;
-    Ok(join_log(text, &file.display().to_string()))
+    join_log(read_unchanged(file)?, &file.display().to_string())
 }
 
-pub(crate) fn join_log(text: String, name: &str) -> String {
+/// The same for a command that runs no solver, so that options do not matter.
+pub(crate) fn read_without_solver(file: &Path) -> anyhow::Result<String> {
+    let text = read_unchanged(file)?;
     let entries = log::split(&text);
+    Ok(join_entries(text, &entries, &file.display().to_string()))
+}
+
+/// Refuses a log whose scripts would not mean together what they mean alone.
+pub(crate) fn join_log(text: String, name: &str) -> anyhow::Result<String> {
+    let entries = log::split(&text);
+    if let Some((start, option)) = log::find_inherited_option(&text, &entries) {
+        anyhow::bail!(
+            "{name} is a log, and as one script it would pass the option {option} on to the script \
+             at {name}:{start}. Name one script, such as {name}:{start}"
+        );
+    }
+    Ok(join_entries(text, &entries, name))
+}
+
+fn join_entries(text: String, entries: &[log::Entry], name: &str) -> String {
     let Some(last) = entries.last() else {
         if let Some(omission) = describe_queries_after_exit(&text) {
             note::on_script(&format!("{name}: {omission}"));
@@ -92,7 +114,7 @@ pub(crate) fn join_log(text: String, name: &str) -> String {
         counted(entries.len(), "script"),
         last.start
     ));
-    log::join(&text, &entries)
+    log::join(&text, entries)
 }
 
 /// As [`read`], but a log stays as it is written.
@@ -106,10 +128,11 @@ pub(crate) fn read_under_name(file: &Path, name: &str) -> anyhow::Result<String>
         return logs::read_entry(log, start);
     }
 
-    let bytes = open(file)
+    let bytes = open_up_to(file, text::MOST_BYTES + 1)
         .and_then(|opened| text::read_bytes(file, opened))
         .with_context(|| format!("cannot read {name}"))?;
-    Ok(text::decode(&bytes, name, Syntax::SmtLib)?)
+    let text = text::decode(&bytes, name, Syntax::SmtLib)?;
+    Ok(text::expand_includes(text, file, name)?)
 }
 
 /// Reads and sort-checks a script; also says how many bytes it has.

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use anyhow::{Context as _, bail};
 
 use super::batch::Batch;
-use super::input::{dialect_of, read};
+use super::input::{dialect_of, read_without_solver};
 use crate::defects::hunt::parameters::StormParameters;
 use crate::defects::hunt::source::{SCRIPTS_A_ROUND, Source, Storm, StormSettings};
 pub(crate) use chains::TypeAware;
@@ -36,7 +36,7 @@ impl MutateRequest {
     /// The name of the file, its dialect, and its script.
     fn script(&self) -> anyhow::Result<(String, Dialect, Script)> {
         let name = self.file.display().to_string();
-        let text = read(&self.file)?;
+        let text = read_without_solver(&self.file)?;
         let dialect = self.dialect.unwrap_or_else(|| dialect_of(&self.file, &text));
         let script = parse_file(&self.file, &text, Some(dialect))?;
         Ok((name, dialect, script))

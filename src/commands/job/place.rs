@@ -1,12 +1,21 @@
 //! Where results go, and what is read there: told apart before anything runs.
 
+use std::ffi::OsStr;
+use std::fs;
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf, absolute};
 
+use anyhow::ensure;
+
 use super::destination::{Destination, OutputError};
+use crate::defects::results::{is_script, is_standard_input};
+use msf_smt::text::log::find_origin;
+use msf_support::storage::file::is_unfinished;
 
 /// Whether both are the same file or folder, by whatever names; not so if one does not exist.
 pub(crate) fn is_same(one: &Path, other: &Path) -> bool {
-    matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
+    let identify = |path: &Path| path.metadata().ok().map(|it| (it.dev(), it.ino()));
+    identify(one).is_some_and(|one| identify(other) == Some(one))
 }
 
 /// Whether `path`, which need not exist, is `folder` or lies in it.
@@ -14,6 +23,51 @@ pub(crate) fn is_within(path: &Path, folder: &Path) -> bool {
     let (Ok(path), Ok(folder)) = (absolute(path), folder.canonicalize()) else { return false };
     let there = path.ancestors().find_map(|part| part.canonicalize().ok());
     there.is_some_and(|there| there.starts_with(folder))
+}
+
+/// Refuses a file for results that the command also reads: one of the `inputs`, or a script in one
+/// of them. `option` has named it.
+pub(crate) fn check_not_input(option: &str, out: &Path, inputs: &[PathBuf]) -> anyhow::Result<()> {
+    for input in inputs.iter().filter(|_| out.is_file()) {
+        let file =
+            if is_standard_input(input) { Path::new("/dev/stdin") } else { find_origin(input).0 };
+        let is_read = is_same(out, file) || (is_script(out) && is_within(out, file));
+        ensure!(
+            !is_read,
+            "--{option} {} is also an input, and would replace it: choose another file",
+            out.display()
+        );
+    }
+    Ok(())
+}
+
+/// Refuses a folder for a result, which is `what`, unless it `has_earlier` one, or only what a kill
+/// has left at the start of one.
+pub(crate) fn check_folder(
+    out: &Path,
+    what: &str,
+    has_earlier: bool,
+    is_left: impl Fn(&OsStr) -> bool,
+) -> anyhow::Result<()> {
+    let mut entries = fs::read_dir(out).into_iter().flatten().flatten();
+    ensure!(
+        has_earlier || entries.all(|it| is_left(&it.file_name())),
+        "{} is not empty and does not hold {what}: choose a new folder for --out",
+        out.display()
+    );
+    Ok(())
+}
+
+/// The same for a result whose first file is `page`. Every release has written `mark` into that,
+/// which tells it from a user's file of the same name.
+pub(crate) fn check_folder_of_page(
+    out: &Path,
+    what: &str,
+    page: &str,
+    mark: &str,
+) -> anyhow::Result<()> {
+    let has_earlier = fs::read_to_string(out.join(page)).is_ok_and(|text| text.contains(mark));
+    check_folder(out, what, has_earlier, |name| is_unfinished(name, page))
 }
 
 /// The first of `STEM-001`, `STEM-002`, … that does not exist.
@@ -48,8 +102,6 @@ pub(crate) fn free_name(path: &Path, kind: &str) -> std::path::PathBuf {
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
-
     use super::*;
 
     #[test]

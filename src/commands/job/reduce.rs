@@ -20,7 +20,7 @@ use anyhow::{Context, bail, ensure};
 pub(crate) use goal::Goal;
 pub(crate) use request::{OUTPUT, Request};
 pub(crate) use result::Reduced;
-use result::{check_place, write_best};
+use result::write_best;
 use summary::CrashTime;
 
 use crate::commands::console::{Console, is_terminal};
@@ -47,7 +47,8 @@ use msf_solvers::solver::profile::SolverSpec;
 use msf_solvers::solver::provision::{Cache, find_working, known_profiles};
 use msf_support::duration::format_duration;
 use msf_support::stderr::say;
-use msf_support::storage::write_atomically;
+use msf_support::storage::file::is_stream;
+use msf_support::storage::{can_write, write_atomically};
 
 /// CPU time of each run, unless the user says otherwise.
 const LIMIT: Duration = Duration::from_secs(5);
@@ -115,7 +116,8 @@ fn reduce_file(
     let text = if is_command { read_unchanged(&args.file)? } else { read(&args.file)? };
     let known = patterns_at(&args.known)?;
     let script = input::script(args, &text, &known, interrupt)?;
-    check_place(args)?;
+    // What cannot be written must show now, not after the runs.
+    args.out.as_deref().map_or(Ok(()), can_write)?;
     let pool = msf_support::threads::thread_pool(args.jobs.get())?;
     let shop = Workshop {
         args,
@@ -358,6 +360,7 @@ impl Workshop<'_> {
                 "smaller"
             );
             if let Some(out) = &args.out
+                && !is_stream(out)
                 && let Err(error) = write_best(out, script, dialect)
             {
                 failure.get_or_init(|| error);
@@ -376,7 +379,10 @@ impl Workshop<'_> {
         }
         match (&reduced, &args.out, earlier) {
             (Ok(None), Some(out), Some(earlier)) => write_atomically(out, &earlier)?,
-            (Ok(None), Some(out), None) if out.is_file() => std::fs::remove_file(out)?,
+            (Ok(None), Some(out), None) if out.is_file() => {
+                // If `out` is a link, that is the user's.
+                std::fs::remove_file(out.canonicalize()?)?;
+            }
             _ => {}
         }
         Ok(reduced?

@@ -15,11 +15,12 @@ use std::time::{Duration, Instant};
 
 use self::findings::Hunts;
 use self::gather::Runs;
+use crate::commands::gate::{Gate, describe_gap};
 use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::oracle::judge::{Judge, RunLog};
-use crate::defects::reports::{DefectReport, Stopped};
+use crate::defects::reports::{DefectReport, Reason, Stopped};
 use crate::defects::store::reuse::{Inputs, ProbableMembers};
 use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
 use crate::defects::store::{
@@ -177,6 +178,25 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
     Ok(list)
 }
 
+/// What `--fail-on-defect` goes by.
+pub(crate) fn sum_up(list: &List) -> Gate {
+    let count = |is: fn(&Reason) -> bool| list.dropped.iter().filter(|it| is(&it.reason)).count();
+    let unconfirmed = list.defects.iter().filter(|it| !it.is_confirmed());
+    let open = count(Reason::is_open) + unconfirmed.map(|it| it.members.len()).sum::<usize>();
+    let failed = count(Reason::is_failed_check);
+
+    let gaps = [
+        describe_gap(open, "left unsettled"),
+        describe_gap(failed, "could not be read or run (see triage.md)"),
+        (list.stopped.is_some() && list.confirmed() == 0).then(|| "the budget ended".to_owned()),
+    ];
+    Gate {
+        has_found: list.confirmed() > 0,
+        has_checked: list.scripts > count(Reason::is_open) + failed,
+        gaps: gaps.into_iter().flatten().collect(),
+    }
+}
+
 /// Triages the inputs, or advances the store of `run`.
 pub(super) fn triaged(
     args: &TriageRequest,
@@ -330,7 +350,7 @@ impl Triaging<'_> {
     ) -> anyhow::Result<()> {
         let session = self.session;
         let probable = self.probable;
-        let halt = &halt.with_budget(budget);
+        let halt = &halt.with_budget_for_own_work_too(budget);
         let began = Instant::now();
         let plan = |store: &Store| {
             // Until the deadline, solvers will likely get the cores that they have had so far.
@@ -367,6 +387,9 @@ impl Triaging<'_> {
         if let Some(run) = &mut self.run {
             run.update(store)?;
         }
+        // A list that shows more than the saved store would count as a loss of records.
+        store.save()?;
+
         let mut list = List::of(store, stopped);
         list.taken_over = taken_over.min(list.confirmed());
         list.findings.clone_from(&self.hunts.findings);

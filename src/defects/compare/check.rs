@@ -11,7 +11,7 @@ use super::verdict::{Outcome, Pair, Verdict};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::caveats::Caveat;
-use crate::defects::oracle::model::{has_option_of_meaning, without_own_options};
+use crate::defects::oracle::model::{has_option_of_meaning, lists_optima, without_own_options};
 use crate::defects::oracle::optima::{Optimum, ask_for_better, list_other_optima};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::alone;
@@ -72,7 +72,8 @@ impl Checker<'_> {
         if script.queries().next().is_none() {
             return Ok(None);
         }
-        if is_ambiguous(script) {
+        let is_listing = lists_optima(script, self.solvers.get(solver).name());
+        if is_ambiguous(script) || (is_listing && outcome.verdict != Verdict::Opposite) {
             let reason = "solvers may rightly disagree about it, so it is not checked".to_owned();
             return Ok(Some(Check { solver, result: Trust::Unverified, reason }));
         }
@@ -202,6 +203,6 @@ impl Checker<'_> {
 /// Whether the assertions alone do not decide the answer.
 fn is_ambiguous(script: &Script) -> bool {
     has_option_of_meaning(script)
-        || script.commands.iter().any(Command::is_unread_query)
+        || script.commands.iter().any(Command::is_unknown)
         || Caveat::all_of(script).iter().any(|it| matches!(it, Caveat::Recursion(_)))
 }

@@ -87,6 +87,9 @@ pub(crate) struct Change {
     pub(crate) queries: Vec<String>,
     /// The reduced script.
     pub(crate) example: String,
+    /// The same without the user's words; empty if it needs them.
+    #[serde(skip)]
+    pub(crate) public_example: String,
     /// An option with which the target answers that script.
     pub(crate) option: Option<String>,
     /// Why it may be no defect.

@@ -1,24 +1,39 @@
 //! A comparison as Markdown: one screen for a terminal, and the same with lists for a pull request.
 
 use std::fmt::{self, Write};
+use std::path::Path;
 
 use super::summary::{Change, Compared, Cure, OptionEffect, Row};
 use super::verdict::{Pair, Verdict};
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
+use crate::defects::reports::names::{with_short_names, without_paths};
 use msf_smt::smtlib::printer::assertions_in_brief;
+use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, cell, code, plain, plain_cell};
 use msf_support::number::counted;
 use msf_support::text::shortened;
 
-/// Rows of each list on the screen.
-const MOST_ON_SCREEN: usize = 5;
-/// Rows of each list in `compare.md`. A comment on GitHub has at most 65,536 characters.
-const MOST_IN_FILE: usize = 25;
 /// Characters of an example in a table.
 const MOST_OF_EXAMPLE: usize = 90;
 /// Characters of a message in a table.
 const MOST_OF_MESSAGE: usize = 240;
+
+/// Who reads a text.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reader {
+    /// On the screen.
+    User,
+    /// In `compare.md`. They see no message that may quote a query.
+    Others,
+}
+
+impl Reader {
+    /// Rows of each list. A comment on GitHub has at most 65,536 characters.
+    fn most_rows(self) -> usize {
+        if self == Reader::User { 5 } else { 25 }
+    }
+}
 
 fn count_queries(count: usize) -> String {
     format!("{count} {}", if count == 1 { "query" } else { "queries" })
@@ -26,6 +41,13 @@ fn count_queries(count: usize) -> String {
 
 fn as_code_cell(text: &str, most: usize) -> String {
     if text.is_empty() { String::new() } else { code(&cell(&shortened(text, most))) }
+}
+
+/// What follows a colon is quoted from a solver or a query, unless it is a list of options.
+fn as_message_cell(message: &str, reader: Reader) -> String {
+    let is_quote = |at: &usize| reader == Reader::Others && !message[*at..].starts_with(": :");
+    let quoted = message.find(": ").filter(is_quote);
+    as_code_cell(&message[..quoted.unwrap_or(message.len())], MOST_OF_MESSAGE)
 }
 
 impl Compared {
@@ -42,12 +64,16 @@ impl Compared {
 
     /// Sentences of Markdown on what the counts and scores cover.
     pub(crate) fn remarks(&self) -> Vec<String> {
+        self.list_remarks(Reader::User)
+    }
+
+    fn list_remarks(&self, reader: Reader) -> Vec<String> {
         let scored = self.queries.iter().filter_map(Row::scored_runs).count();
         let mut remarks = vec![format!(
             "The scores cover {}, without the refused and unsettled ones. PAR-2 sums their CPU \
              times, with twice the limit of {} s if unsolved.",
             count_queries(scored),
-            self.limit_seconds
+            round_seconds(self.limit_seconds)
         )];
 
         if self.count(Verdict::Unsettled) > 0 {
@@ -58,7 +84,10 @@ impl Compared {
         if let Some(first) = self.left_out.first() {
             let files = counted(self.left_out.len(), "script");
             let reason = first.reason.lines().next().unwrap_or_default();
-            remarks.push(format!("Skipped: {files}. The first reason: {}.", code(reason)));
+            remarks.push(match reader {
+                Reader::User => format!("Skipped: {files}. The first reason: {}.", code(reason)),
+                Reader::Others => format!("Skipped: {files}."),
+            });
         }
         remarks
     }
@@ -105,6 +134,10 @@ impl Compared {
 
     /// The upper half of the screen, which needs no triage.
     pub(crate) fn counts_text(&self) -> String {
+        self.describe_counts(Reader::User)
+    }
+
+    fn describe_counts(&self, reader: Reader) -> String {
         let mut out = format!("# {}\n\n", plain(&self.title()));
         let row = |cell: &dyn Fn(Verdict) -> String| {
             format!("| {} |\n", self.shown_verdicts().map(cell).collect::<Vec<_>>().join(" | "))
@@ -119,7 +152,7 @@ impl Compared {
             .left("solver", |(role, score)| format!("{} ({role})", plain_cell(&score.solver)))
             .right("solved", |(_, score)| score.solved)
             .right("PAR-2", |(_, score)| format!("{:.1} s", score.par2_seconds));
-        format!("{out}\n{scores}\n{}\n", self.remarks().join("\n"))
+        format!("{out}\n{scores}\n{}\n", self.list_remarks(reader).join("\n"))
     }
 
     /// The lower half of the screen: wrong results, changes, regressions without a cause, and
@@ -127,14 +160,15 @@ impl Compared {
     pub(crate) fn causes_text(&self) -> String {
         let mut out = String::new();
         // A string cannot fail to be written to.
-        let _ = self.write_causes(&mut out, MOST_ON_SCREEN);
+        let _ = self.write_causes(&mut out, Reader::User);
         out
     }
 
     /// The text of `compare.md`.
     pub(crate) fn markdown(&self) -> String {
-        let mut out = self.counts_text();
-        let _ = self.write_causes(&mut out, MOST_IN_FILE);
+        let most = Reader::Others.most_rows();
+        let mut out = self.describe_counts(Reader::Others);
+        let _ = self.write_causes(&mut out, Reader::Others);
 
         let is_listed = |it: &Verdict| *it != Verdict::Same && !it.is_suspect();
         for verdict in Verdict::ALL.into_iter().filter(is_listed) {
@@ -142,7 +176,7 @@ impl Compared {
                 self.queries.iter().filter(|row| row.outcome.verdict == verdict).collect();
             if !rows.is_empty() {
                 let _ = writeln!(out, "\n<details><summary>{} {verdict}</summary>", rows.len());
-                let _ = write_rows(&mut out, &rows, MOST_IN_FILE);
+                let _ = write_rows(&mut out, &rows, Reader::Others);
                 out += "\n</details>\n";
             }
         }
@@ -150,28 +184,52 @@ impl Compared {
         if !self.left_out.is_empty() {
             let _ =
                 writeln!(out, "\n<details><summary>{} skipped</summary>\n", self.left_out.len());
-            for file in self.left_out.iter().take(MOST_IN_FILE) {
-                let _ = writeln!(out, "- {}", code(file.reason.lines().next().unwrap_or_default()));
+            for file in self.left_out.iter().take(most) {
+                let _ = writeln!(out, "- {}", code(&cell(&file.name)));
             }
-            let _ = write_rest(&mut out, self.left_out.len(), MOST_IN_FILE);
+            let _ = write_rest(&mut out, self.left_out.len(), most);
             out += "\n</details>\n";
         }
-        out
+        self.make_path_remover()(&out)
     }
 
-    fn write_causes(&self, out: &mut String, most: usize) -> fmt::Result {
+    /// A function that takes absolute paths out of a text for others. Queries of the same name
+    /// keep the folders in which their paths differ.
+    pub(crate) fn make_path_remover(&self) -> impl Fn(&str) -> String {
+        let names = self.queries.iter().map(|row| Path::new(&row.name));
+        let paths: Vec<&Path> = names.filter(|it| it.is_absolute()).collect();
+        let common = paths
+            .first()
+            .and_then(|it| {
+                it.ancestors().skip(1).find(|it| paths.iter().all(|path| path.starts_with(it)))
+            })
+            .filter(|it| it.parent().is_some())
+            .map(|it| format!("{}/", it.display()));
+
+        let solvers = self.scores.both().map(|it| it.solver.as_str());
+        move |text| match &common {
+            Some(common) => {
+                without_paths(&with_short_names(text, &solvers).replace(common, ""), &solvers)
+            }
+            None => without_paths(text, &solvers),
+        }
+    }
+
+    fn write_causes(&self, out: &mut String, reader: Reader) -> fmt::Result {
+        let most = reader.most_rows();
         let suspects: Vec<&Row> =
             self.queries.iter().filter(|row| row.outcome.verdict.is_suspect()).collect();
         if !suspects.is_empty() {
             writeln!(out, "\n## Wrong or opposite answers, and crashes")?;
-            write_rows(out, &suspects, most)?;
+            write_rows(out, &suspects, reader)?;
         }
         for finding in self.findings.iter().take(most) {
-            writeln!(out, "\n{}: see {}", plain(&finding.because), code(&finding.report))?;
+            let because = if reader == Reader::User { &*finding.because } else { "A finding" };
+            writeln!(out, "\n{}: see {}", plain(because), code(&finding.report))?;
         }
 
         if !self.changes.is_empty() {
-            write_changes(out, &self.changes, most)?;
+            write_changes(out, &self.changes, reader)?;
         }
         self.write_cures(out, most)?;
         for effect in &self.options {
@@ -184,10 +242,10 @@ impl Compared {
             let is_first = self.changes.is_empty() && suspects.is_empty();
             let noun = if is_first { "regression" } else { "other regression" };
             writeln!(out, "\n## {}", counted(open.len(), noun))?;
-            write_rows(out, &open, most)?;
+            write_rows(out, &open, reader)?;
         }
 
-        self.write_notes(out, most)?;
+        self.write_notes(out, reader)?;
 
         let known = self.queries.iter().filter(|row| row.known).count();
         if known > 0 {
@@ -218,7 +276,8 @@ impl Compared {
         write_rest(out, cures.len(), most)
     }
 
-    fn write_notes(&self, out: &mut String, most: usize) -> fmt::Result {
+    fn write_notes(&self, out: &mut String, reader: Reader) -> fmt::Result {
+        let most = reader.most_rows();
         let notes = self.group_notes();
         if notes.is_empty() {
             return Ok(());
@@ -227,7 +286,7 @@ impl Compared {
         let table = Table::of(notes.iter().take(most))
             .right("queries", |(_, rows)| rows.len())
             .left("first", |(_, rows)| code(&cell(&rows[0].name)))
-            .left("note", |(note, _)| as_code_cell(note, MOST_OF_MESSAGE));
+            .left("note", |(note, _)| as_message_cell(note, reader));
         write!(out, "\n## Left out or changed\n\n{table}")?;
         write_rest(out, notes.len(), most)
     }
@@ -259,19 +318,22 @@ impl Change {
     }
 }
 
-fn write_changes(out: &mut String, changes: &[Change], most: usize) -> fmt::Result {
+fn write_changes(out: &mut String, changes: &[Change], reader: Reader) -> fmt::Result {
+    let most = reader.most_rows();
     let table = Table::of(changes.iter().take(most))
         .right("defect", |it| format!("{:03}", it.number))
         .right("queries", |it| it.queries.len())
         .left("cause", |it| cell(&it.describe()))
         .left("reduced example", |it| {
-            as_code_cell(&assertions_in_brief(&it.example), MOST_OF_EXAMPLE)
+            let example = if reader == Reader::User { &it.example } else { &it.public_example };
+            as_code_cell(&assertions_in_brief(example), MOST_OF_EXAMPLE)
         });
     write!(out, "\n## {}\n\n{table}", counted(changes.len(), "cause"))?;
     write_rest(out, changes.len(), most)
 }
 
-fn write_rows(out: &mut String, rows: &[&Row], most: usize) -> fmt::Result {
+fn write_rows(out: &mut String, rows: &[&Row], reader: Reader) -> fmt::Result {
+    let most = reader.most_rows();
     writeln!(
         out,
         "\n| query | verdict | target | reference | |\n| --- | --- | ---: | ---: | --- |"
@@ -280,7 +342,12 @@ fn write_rows(out: &mut String, rows: &[&Row], most: usize) -> fmt::Result {
     for row @ Row { name, outcome, .. } in rows.iter().take(most) {
         let runs = outcome.runs.as_ref().map(|runs| runs.both().map(ToString::to_string));
         let runs = runs.unwrap_or_default().join(" | ");
-        let detail = as_code_cell(&row.describe(), MOST_OF_MESSAGE);
+        // The detail of another optimum names its objective.
+        let is_quoted = reader == Reader::Others
+            && (matches!(outcome.verdict, Verdict::Refused | Verdict::Crash)
+                || outcome.has_only_other_optimum());
+        let detail =
+            if is_quoted { String::new() } else { as_message_cell(&row.describe(), reader) };
         writeln!(out, "| {} | {} | {runs} | {detail} |", code(&cell(name)), outcome.verdict)?;
     }
     write_rest(out, rows.len(), most)

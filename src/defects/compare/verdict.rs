@@ -136,6 +136,13 @@ impl Outcome {
         }
     }
 
+    /// Whether each solver refuses the query or crashes, so that nothing was compared.
+    pub(crate) fn is_run_by_neither(&self) -> bool {
+        let has_failed = |run: &Run| run.is_refused() || run.has_crashed();
+        matches!(self.verdict, Verdict::Refused | Verdict::Crash)
+            && self.runs.as_ref().is_some_and(|it| it.both().into_iter().all(has_failed))
+    }
+
     fn is_refuted(&self, solver: Role) -> bool {
         self.check.as_ref().is_some_and(|it| it.solver == solver && it.result == Trust::Refuted)
     }

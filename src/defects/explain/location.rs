@@ -149,8 +149,12 @@ impl Location {
         self.stacks.as_ref().ok()?.flame_graph(&self.target)
     }
 
+    /// The hot path, with each function's share of all samples. That includes its other callers, as
+    /// the sentence above the table and the reference's column do.
     fn listed(&self) -> Vec<(&str, f64)> {
-        self.stacks.iter().flat_map(Stacks::hot_path).rev().take(MOST_LISTED).collect()
+        let Some(stacks) = self.stacks() else { return Vec::new() };
+        let path = stacks.hot_path().into_iter().rev().take(MOST_LISTED);
+        path.map(|(name, _)| (name, stacks.share(name))).collect()
     }
 
     /// What `--json` and `report.json` say of it.
@@ -257,6 +261,15 @@ mod tests {
         assert_eq!(one.function(), other.function());
         assert_eq!(one.function_unlike(&[&other]).as_deref(), Some("split"));
         assert_eq!([one.function_unlike(&[&one]), one.function_unlike(&[])], [None, None]);
+    }
+
+    #[test]
+    fn a_function_with_two_callers_has_one_share() {
+        let own = [("main;check;split", 60), ("main;other;split", 10), ("main", 30)];
+        let report = location(&own, &[]).markdown(false);
+
+        assert!(report.contains("`split` in 70 % of"), "{report}");
+        assert!(report.contains("| `split` | 70 % | 70 |"), "{report}");
     }
 
     #[test]

@@ -9,6 +9,7 @@ use super::function::Function;
 use super::law::Law;
 use super::series::{Demand, Point, Series};
 use super::timer::{SizedScript, Timer};
+use crate::defects::oracle::role::Role;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::Template;
@@ -113,6 +114,21 @@ impl Growing {
             series.points.push(point);
         }
         Ok(Some(larger))
+    }
+
+    /// Whether the reference is quick and the target slow on another template of the same size. The
+    /// size may be only just too slow, so half the limit is enough.
+    pub(crate) fn is_shown_by(
+        &self,
+        template: &Template,
+        demand: Demand,
+        timer: &dyn Timer,
+    ) -> Result<bool> {
+        let sized = SizedScript { template, size: self.size };
+        let limit = demand.limit(self.reference_seconds) / 2.0;
+
+        Ok(timer.time(Role::Reference, sized, 2.0 * demand.reference_limit())?.solved
+            && timer.time(Role::Target, sized, limit)?.ran_out)
     }
 
     /// Whether it has a law or a jump outside the SAT search. Otherwise the script may only be hard

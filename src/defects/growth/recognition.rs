@@ -9,6 +9,7 @@ use crate::defects::oracle::judge::thresholds::still_slower_than;
 use crate::defects::oracle::role::Role;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::{EXAMPLE_SIZE, Template};
+use msf_support::note;
 
 /// CPU seconds in which the target must answer the smallest size. Otherwise size is not the cause.
 const SMALL_LIMIT: f64 = 0.2;
@@ -28,7 +29,9 @@ pub(crate) fn recognise(
         match growing.measure(demand, timer)? {
             Ok(measured) if measured.is_conclusive() => return Ok(Some(measured)),
             Ok(_) => tracing::info!(size, "a template of the script may only be hard or unlucky"),
-            Err(why) => tracing::info!(size, why, "a template of the script shows no growth"),
+            Err(why) => note::on_script(&format!(
+                "a script repeats itself {size} times, but is examined as it is: {why}"
+            )),
         }
     }
     Ok(None)
@@ -41,7 +44,8 @@ fn is_worth_measuring(sized: SizedScript<'_>, demand: Demand, timer: &dyn Timer)
         return Ok(false);
     }
 
-    let reference = timer.time(Role::Reference, sized, demand.reference_limit())?;
+    // A reference near its limit must not make the result a matter of load. Smaller sizes follow.
+    let reference = timer.time(Role::Reference, sized, 2.0 * demand.reference_limit())?;
     if !reference.solved {
         return Ok(false);
     }

@@ -7,10 +7,12 @@ use super::suite_test::without_tactics;
 use super::test::Test;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::{AnswerCheck, plain_query};
+use crate::defects::oracle::model::lists_optima;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::has_warm_up;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::ModelVerdict;
+use msf_smt::anonymous::Renaming;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::Profiles;
@@ -36,6 +38,10 @@ impl Test {
     ) -> Result<Option<Vec<Answer>>, OracleError> {
         let script = self.queries_alone();
         let verified = |query| {
+            if query > 0 && lists_optima(&script, "") {
+                return Ok(None);
+            }
+
             let single = plain_query(&script, query);
             let mut said = BTreeSet::new();
             for prover in judge.provers {
@@ -62,6 +68,23 @@ impl Test {
             .enumerate()
             .map(|(query, known)| known.clone().map_or_else(|| verified(query), |it| Ok(Some(it))))
             .collect()
+    }
+
+    /// Whether the answers are still these without the user's literals.
+    pub(crate) fn keeps_answers_renamed(
+        &self,
+        answers: &[Answer],
+        judge: AnswerCheck<'_>,
+    ) -> Result<bool, OracleError> {
+        let mut renaming = Renaming::default();
+        let script = renaming.rename_script(&self.script);
+        if self.is_generated || !renaming.has_changed_literals() {
+            return Ok(true);
+        }
+        let Some(script) = script else { return Ok(false) };
+
+        let renamed = Test { script, expected: vec![None; answers.len()], ..self.clone() };
+        Ok(renamed.verified_answers(judge)?.is_some_and(|it| it == answers))
     }
 
     /// Whether the format can state the options for which the answers hold.

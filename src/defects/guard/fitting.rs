@@ -9,6 +9,7 @@ use crate::defects::oracle::all_commands::{AllCommands, further_commands};
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::judge::thresholds::MUCH_MEMORY;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
+use msf_smt::anonymous::Renaming;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::template::Template;
@@ -59,34 +60,55 @@ pub(crate) struct Fitting<'a> {
 }
 
 impl Fitting<'_> {
-    pub(crate) fn fit(&self) -> anyhow::Result<Fitted> {
+    /// `None` if the test needs the user's words.
+    pub(crate) fn fit(&self) -> anyhow::Result<Option<Fitted>> {
         let slow = self.cut_to_slow_command()?;
         let script = slow.clone().unwrap_or_else(|| self.test.queries_alone().into_owned());
-        let (fitted, passing) = self.fit_script(&script)?;
-        if passing != Passing::Both {
-            return Ok(fitted);
+        let Some((mut fitted, passing)) = self.fit_renamed(&script)? else { return Ok(None) };
+        if passing == Passing::Both
+            && let Some(larger) = self.fit_larger(&script)?
+        {
+            fitted = larger;
         }
 
-        // A time that grows with size may still be within a suite's patience.
-        for larger in enlarge(&script) {
-            match self.fit_script(&larger)? {
-                (_, Passing::Both) => {}
-                (guarding, Passing::OnlyGood) => return Ok(guarding),
-                (_, Passing::NotGood) => break,
+        let is_untried = self.good.is_none() || self.bad.is_none();
+        if is_untried && self.test.found_in.is_some() && script != self.test.script {
+            let lack = "it lacks the commands beside the queries, which need both versions";
+            fitted.warnings.insert(0, lack.to_owned());
+        }
+        Ok(Some(fitted))
+    }
+
+    /// A time that grows with size may still be within a suite's patience.
+    fn fit_larger(&self, script: &Script) -> anyhow::Result<Option<Fitted>> {
+        for larger in enlarge(script) {
+            match self.fit_renamed(&larger)? {
+                Some((_, Passing::Both)) => {}
+                Some((guarding, Passing::OnlyGood)) => return Ok(Some(guarding)),
+                Some((_, Passing::NotGood)) | None => break,
             }
         }
-        Ok(fitted)
+        Ok(None)
+    }
+
+    /// The test without the user's words. `None` if it tells the versions apart only with them.
+    fn fit_renamed(&self, script: &Script) -> anyhow::Result<Option<(Fitted, Passing)>> {
+        let mut renaming = Renaming::default();
+        let Some(renamed) = renaming.rename_script(script) else { return Ok(None) };
+        if self.test.is_generated || !renaming.has_met_words() {
+            return self.fit_script(script).map(Some);
+        }
+
+        let (fitted, passing) = self.fit_script(&renamed)?;
+        let needs_original = passing != Passing::OnlyGood
+            && self.good.is_some()
+            && self.fit_script(script)?.1 == Passing::OnlyGood;
+        Ok((!needs_original).then_some((fitted, passing)))
     }
 
     fn fit_script(&self, script: &Script) -> anyhow::Result<(Fitted, Passing)> {
         let name = format!("fuzz-{:08x}", canonical_hash(script) as u32);
         let mut fitted = Fitted { name, test: self.draft(script)?, warnings: Vec::new() };
-
-        let is_untried = self.good.is_none() || self.bad.is_none();
-        if is_untried && self.test.found_in.is_some() && *script != self.test.script {
-            let lack = "it lacks the commands beside the queries, which need both versions";
-            fitted.warnings.push(lack.to_owned());
-        }
 
         if self.format == Format::Z3 && script.commands.iter().any(has_timed_tactic) {
             fitted.warnings.push("its tactic `try-for` depends on the clock".to_owned());
@@ -165,6 +187,7 @@ impl Fitting<'_> {
                     fitted.warnings.push("it has no limit on the work".to_owned());
                 }
                 fitted.test = limited.unwrap_or(test);
+                fitted.test.disable_failing_testers(good.solver(), self.interrupt)?;
                 return Ok(Some(trial));
             };
 

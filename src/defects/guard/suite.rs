@@ -110,6 +110,7 @@ impl Suite<'_> {
             limit: LIMIT,
             checks_model: true,
             checks_memory: false,
+            is_generated: folder.is_some_and(is_generated),
             found_in: None,
             answered_by: None,
         };
@@ -149,6 +150,16 @@ struct Report {
 
 fn report_in(folder: &Path) -> Option<Report> {
     read_json(&folder.join(REPORT_JSON)).ok()?
+}
+
+/// Whether the record of a defect or finding says that a generator of ours made its script.
+fn is_generated(folder: &Path) -> bool {
+    #[derive(Deserialize)]
+    struct Record {
+        generated: bool,
+    }
+    let read = |name| read_json::<Record>(&folder.join(name)).ok()?;
+    read(REPORT_JSON).or_else(|| read(FINDING_JSON)).is_some_and(|it| it.generated)
 }
 
 fn finding_in(folder: &Path) -> Option<Finding> {

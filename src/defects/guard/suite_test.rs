@@ -9,7 +9,8 @@ use msf_smt::smtlib::printer::{PrintError, PrintOptions, print};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
 use msf_solvers::solver::answer::Answer;
-use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::file_options;
+use msf_solvers::solver::installed::{Solver, needs_expert_arrays};
 use msf_solvers::solver::process::{Interrupt, Limits, Run};
 use msf_solvers::solver::profile::{Profiles, SolverSpec};
 use msf_solvers::solver::tactic;
@@ -20,11 +21,31 @@ pub(super) const PATIENCE_SECONDS: f64 = 10.0;
 /// Characters of a solver's output that a message shows.
 const MOST_SHOWN: usize = 100;
 
+/// A further run that cvc5's `run_regression.py` makes of a test by default.
+struct Tester {
+    name: &'static str,
+    /// It applies if the test expects one of these.
+    answers: &'static [&'static str],
+    arguments: &'static [&'static str],
+}
+
+const TESTERS: [Tester; 3] = [
+    Tester { name: "unsat-core", answers: &["unsat"], arguments: &["--check-unsat-cores"] },
+    Tester {
+        name: "proof",
+        answers: &["unsat"],
+        arguments: &["--check-proofs", "--proof-check=lazy"],
+    },
+    Tester { name: "model", answers: &["sat", "unknown"], arguments: &["--debug-check-models"] },
+];
+
 #[derive(Clone, Debug)]
 pub(crate) struct SuiteTest {
     pub(super) format: Format,
     /// The `COMMAND-LINE` of cvc5's suite. Z3's has none.
     pub(super) arguments: Vec<String>,
+    /// The testers of cvc5's suite that the good version fails.
+    disabled: Vec<&'static str>,
     /// The commands before the script.
     settings: String,
     script: String,
@@ -46,9 +67,13 @@ impl SuiteTest {
         answers: &[Answer],
         found_in: Option<&SolverSpec>,
     ) -> Result<Self, PrintError> {
+        let confined = file_options::remove_from(script);
+        let script = confined.as_ref().map_or(script, |(script, _)| script);
+
         let test = SuiteTest {
             format,
             arguments: Vec::new(),
+            disabled: Vec::new(),
             settings: String::new(),
             script: String::new(),
             expected: answers.iter().flat_map(|it| [it.name(), "\n"]).collect(),
@@ -89,7 +114,7 @@ impl SuiteTest {
         if script.is_incremental() {
             self = self.with_argument("--incremental");
         }
-        if self.script.contains("(as const ") {
+        if needs_expert_arrays(&self.script) {
             self = self.with_argument("--arrays-exp");
         }
         Ok(self)
@@ -118,6 +143,7 @@ impl SuiteTest {
             if !self.arguments.is_empty() {
                 let _ = writeln!(text, "; COMMAND-LINE: {}", self.arguments.join(" "));
             }
+            text.extend(self.disabled.iter().flat_map(|name| ["; DISABLE-TESTER: ", name, "\n"]));
             text.extend(self.expected.lines().flat_map(|line| ["; EXPECT: ", line, "\n"]));
         }
         text + &self.settings + &self.script
@@ -144,6 +170,30 @@ impl SuiteTest {
             return Err(OracleError::Interrupted);
         }
         Ok(Trial { answer, run })
+    }
+
+    /// Runs the suite's further testers on the good version, and disables those that it fails.
+    pub(super) fn disable_failing_testers(
+        &mut self,
+        good: &Solver,
+        interrupt: &Interrupt,
+    ) -> Result<(), OracleError> {
+        if self.format != Format::Cvc5 {
+            return Ok(());
+        }
+
+        for tester in TESTERS {
+            if !self.expected.split_whitespace().any(|it| tester.answers.contains(&it)) {
+                continue;
+            }
+
+            let test =
+                tester.arguments.iter().fold(self.clone(), |test, it| test.with_argument(it));
+            if test.find_failure(&test.run(good, interrupt)?).is_some() {
+                self.disabled.push(tester.name);
+            }
+        }
+        Ok(())
     }
 
     /// Why the suite would fail this run; `None` if it passes. Both suites compare both streams.

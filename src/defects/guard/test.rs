@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::{AllCommands, SlowCommand, with_only};
 use crate::defects::oracle::judge::{Judge, Symptom};
-use crate::defects::oracle::model::has_option_of_meaning;
+use crate::defects::oracle::model::{has_option_of_meaning, lists_optima};
 use crate::defects::oracle::model_search::ModelSearch;
 use crate::defects::oracle::omissions::Adaptation;
 use crate::defects::oracle::performance::Confirmed;
@@ -21,6 +21,7 @@ use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
+use msf_support::duration::round_seconds;
 
 /// Options whose work is done for every script that needs it.
 const IMPLIED: [&str; 5] = ["--incremental", "-i", "--arrays-exp", "--check-models", "--quiet"];
@@ -46,6 +47,8 @@ pub(crate) struct Test {
     pub(crate) checks_model: bool,
     /// Whether a solver fails that takes much memory.
     pub(crate) checks_memory: bool,
+    /// Whether it is known to have nothing from a user's file.
+    pub(crate) is_generated: bool,
     /// The solver that the defect was found in.
     pub(crate) found_in: Option<SolverSpec>,
     /// The solver that answered the defect's script.
@@ -131,7 +134,9 @@ impl Test {
         let AllCommands { run, slow } = all;
         let answers = run.answers();
         let ended = |outcome, detail| Ok(Tested { outcome, detail, seconds: run.seconds() });
-        let is_judged = self.checks_model && !has_option_of_meaning(script);
+        let is_judged = self.checks_model
+            && !has_option_of_meaning(script)
+            && !lists_optima(script, solver.name());
         // A defect's reference has decided all its queries.
         let is_warm_up_open = self.found_in.is_none()
             && answers.first().is_some_and(Answer::gives_up)
@@ -169,7 +174,7 @@ impl Test {
                 (Answer::Timeout, _) if run.has_run_out() => {
                     return ended(
                         Outcome::Fail,
-                        format!("no answer{place} in {} s", limit.as_secs_f64()),
+                        format!("no answer{place} in {} s", round_seconds(limit.as_secs_f64())),
                     );
                 }
                 (Answer::Timeout, _) if run.says_nothing() => {
@@ -192,7 +197,9 @@ impl Test {
         }
         if let Some(SlowCommand { text, stopped: Some(run), .. }) = &slow {
             let why = match &run.answer {
-                Answer::Timeout => format!("{text} does not end in {} s", limit.as_secs_f64()),
+                Answer::Timeout => {
+                    format!("{text} does not end in {} s", round_seconds(limit.as_secs_f64()))
+                }
                 other => format!("{other} in {text}"),
             };
             return ended(Outcome::Fail, why);

@@ -27,11 +27,18 @@ pub(crate) struct Texts<'a> {
     pub seen: Option<&'a [Testimony]>,
     /// Why the script is no smaller, where that is not for want of a smaller one.
     pub size_note: Option<&'a str>,
+    /// Whether its seed is one of our generators. The name of a user's file is private.
+    pub is_generated: bool,
 }
 
 /// The page.
 pub(crate) fn markdown(found: &Found, texts: &Texts<'_>) -> String {
-    let (case, finding) = (&found.case, texts.finding);
+    let finding = texts.finding;
+    let mut case = found.case.clone();
+    if !texts.is_generated {
+        "a seed".clone_into(&mut case.seed);
+    }
+
     let mut page = format!("# {}\n\n", plain(&finding.because));
     let _ = writeln!(
         page,

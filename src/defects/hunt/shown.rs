@@ -12,6 +12,7 @@ use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use msf_smt::smtlib::script::Script;
 
 mod page;
+mod public;
 
 #[derive(Debug)]
 pub(crate) struct Shown<'a> {

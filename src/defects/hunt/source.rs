@@ -264,7 +264,7 @@ impl Source for Storm<'_> {
         }
         let name = self.seeds.name(seed);
         let script = self.prepared.of(self.seeds, seed, |script| {
-            let unfit = "its let bindings are too large to expand, or it has overloaded names";
+            let unfit = "its let bindings are too large to expand, or a name changes its meaning";
             prepared(&script).ok_or_else(|| Unusable::Unfit(format!("{name}: {unfit}")))
         })?;
         if !has_fragments(&script, bounds) {

@@ -318,9 +318,10 @@ fn an_answer_against_the_status_of_a_seed_is_mentioned_and_accuses_nobody() {
         testimonies: &found[0].testimonies,
         seen: None,
         size_note: None,
+        is_generated: false,
     };
     let page = report::markdown(&found[0], &texts);
-    assert!(page.contains("no answers unsat to seed, which says :status sat.\n"), "{page}");
+    assert!(page.contains("no answers unsat to a seed, which says :status sat.\n"), "{page}");
 }
 
 #[test]

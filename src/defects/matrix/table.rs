@@ -7,6 +7,7 @@ use super::row::QUERY;
 use super::{Cell, LeftOut, Matrix, Row, Verdict};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::seed;
+use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, plain, plain_cell};
 use msf_support::number::counted;
 
@@ -51,7 +52,7 @@ impl Matrix {
         writeln!(
             out,
             "{table}\nCPU seconds; `>` means no answer within {} s.",
-            self.limit_seconds
+            round_seconds(self.limit_seconds)
         )?;
 
         for row in &self.rows {

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use msf_support::duration::round_seconds;
 use serde::{Deserialize, Serialize};
 use statrs::distribution::{DiscreteCDF, Hypergeometric};
 
@@ -78,7 +79,11 @@ impl fmt::Display for Comparison {
 
         let changes = if self.are_seeds { "random seeds" } else { "renamings and orders" };
         let tried = forms + repeated;
-        write!(f, "With the same {tried} {changes} and {limit_seconds} s each, ")?;
+        write!(
+            f,
+            "With the same {tried} {changes} and {} s each, ",
+            round_seconds(*limit_seconds)
+        )?;
         if *repeated > 0 {
             write!(f, "not counting {repeated} that repeat another run's work, ")?;
         }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::OracleError;
 use super::caveats::Caveat;
 use super::correctness::{Finding, FindingKind, Truth, judge};
-use super::model::{asking_for_model, without_own_options};
+use super::model::{asking_for_model, lists_optima, without_own_options};
 use super::prover::Prover;
 use super::queries::{alone, to_query};
 use super::testimony::Testimony;
@@ -72,7 +72,9 @@ impl AnswerCheck<'_> {
         let is_proved = truth == Truth::Satisfied
             || said.iter().any(|it| it.verdict == ModelVerdict::Satisfies);
         let (mut all, mut seconds) = (Vec::<Accusation>::new(), 0.0);
-        for query in if is_proved { Vec::new() } else { doubtful(script, said) } {
+        // A query by itself has no earlier optima, so it would ask something else.
+        let is_listing = self.provers.iter().any(|it| lists_optima(script, it.name()));
+        for query in if is_proved || is_listing { Vec::new() } else { doubtful(script, said) } {
             let single = plain_query(script, query);
             let again = self.testimonies(&single)?;
             seconds += again.iter().map(Testimony::seconds).sum::<f64>();

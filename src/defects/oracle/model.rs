@@ -19,7 +19,7 @@ pub(crate) struct Model {
 /// The script that asks for the values of all declared constants; `None` if there are none, or if
 /// it declares functions, whose interpretation no list of values can hold.
 pub(crate) fn asking_for_values(script: &Script) -> Option<Script> {
-    if has_unread_query(script)
+    if has_unknown_meaning(script)
         || script.declarations().any(|declaration| !declaration.parameters.is_empty())
     {
         return None;
@@ -35,9 +35,19 @@ pub(crate) fn asking_for_values(script: &Script) -> Option<Script> {
     Some(asking)
 }
 
-/// Whether a model of its assertions says nothing about its answer.
-pub(super) fn has_unread_query(script: &Script) -> bool {
-    script.commands.iter().any(Command::is_unread_query)
+/// Whether a model of its assertions says nothing about its answer. Nobody is called wrong by one.
+pub(crate) fn has_unknown_meaning(script: &Script) -> bool {
+    script.commands.iter().any(Command::is_unknown) || lists_optima(script, "")
+}
+
+/// Whether Z3 gives one optimum after another to repeated queries, and `unsat` after the last. The
+/// script or the solver's `options` may ask for that.
+pub(crate) fn lists_optima(script: &Script, options: &str) -> bool {
+    let asks = |text: &str| {
+        text.contains("opt.priority") && ["pareto", "box"].iter().any(|it| text.contains(it))
+    };
+    let is_asking = |it: &Command| matches!(it, Command::Other(text) if asks(text.as_str()));
+    asks(options) || script.commands.iter().any(is_asking)
 }
 
 /// Whether the script forgets what it asserted before.
@@ -272,7 +282,7 @@ pub(crate) fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> 
         || questions > 1
         || script.is_incremental()
         || resets(script)
-        || has_unread_query(script)
+        || has_unknown_meaning(script)
         || script.commands.iter().any(assumes)
     {
         return None;

@@ -139,6 +139,9 @@ mod tests {
             "(assert (< n n))(check-sat)",
             "(assert (= 0 (div n 0)))(assert (= 1 (div n 0)))(check-sat)",
             "(check-sat)(check-sat)",
+            "(assert (> n 0))(assert-not (> n 0))(check-sat)",
+            "(block-model :values)(check-sat)",
+            "(set-option :opt.priority box)(maximize n)(check-sat)",
             "(declare-fun f (Int) Int)(assert (= (f n) n))(check-sat)",
             "(declare-const p Bool)(assert p)(check-sat-assuming ((not p)))",
         ] {

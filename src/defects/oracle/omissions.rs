@@ -7,6 +7,7 @@ use super::prover::Prover;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::text::log::count_unreached;
+use msf_solvers::solver::file_options;
 
 /// The commands of a script that no solver gets because they only print.
 pub(crate) fn describe_idle_printing(script: &Script) -> Option<String> {
@@ -42,6 +43,8 @@ fn name(command: &Command) -> String {
 pub(crate) struct Adaptation {
     /// The options that the solver does not accept.
     pub(crate) options: BTreeSet<String>,
+    /// The options that name a path, which no solver gets.
+    file_options: BTreeSet<String>,
     lacks_tactics: bool,
     /// The logic that it gets, unless that is the script's.
     logic: Option<String>,
@@ -50,6 +53,8 @@ pub(crate) struct Adaptation {
 impl Adaptation {
     pub(crate) fn of(script: &Script, prover: &dyn Prover) -> Self {
         let adapted = prover.adapted(script);
+        let (confined, file_options) = file_options::remove_from(script).unzip();
+        let script = confined.as_ref().unwrap_or(script);
         let adapted = adapted.as_ref().unwrap_or(script);
         let logic = adapted.logic().map(|it| prover.rename_logic(it.as_str()));
         let own_logic = script.logic().map(Symbol::as_str);
@@ -62,6 +67,7 @@ impl Adaptation {
 
         Adaptation {
             options: options.into_keys().collect(),
+            file_options: file_options.unwrap_or_default(),
             lacks_tactics: has_tactic(script) && !has_tactic(adapted),
             logic: logic.filter(|_| logic != own_logic).map(str::to_owned),
         }
@@ -69,7 +75,10 @@ impl Adaptation {
 
     pub(crate) fn describe(&self, solver: &str) -> Vec<String> {
         let options = self.options.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
+        let paths = self.file_options.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
         let sentences = [
+            (!paths.is_empty())
+                .then(|| format!("{solver} runs without the options that name a path: {paths}")),
             (!options.is_empty())
                 .then(|| format!("{solver} runs without what it does not accept: {options}")),
             self.lacks_tactics.then(|| format!("{solver} gets check-sat for check-sat-using")),

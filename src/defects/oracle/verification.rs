@@ -199,7 +199,7 @@ impl Verifiers<'_> {
     fn holds_without_model(&self, script: &Script) -> bool {
         let script = &queries::alone(script, script.queries().count().saturating_sub(1));
         script.declarations().next().is_none()
-            && !model::has_unread_query(script)
+            && !model::has_unknown_meaning(script)
             && verdict("", script, self.reference.dialect()) == ModelVerdict::Satisfies
     }
 

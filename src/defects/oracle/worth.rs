@@ -81,7 +81,7 @@ pub(crate) fn worth(
     interpretation: &Interpretation,
     limits: Limits,
 ) -> ModelVerdict {
-    if super::model::has_unread_query(script) {
+    if super::model::has_unknown_meaning(script) {
         return ModelVerdict::Open(
             "the script's query is not about its assertions alone".to_owned(),
         );

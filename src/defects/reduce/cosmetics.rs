@@ -8,6 +8,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::search::{Search, Stop};
 use super::signatures::{constructor_names, declared_datatypes, has_signatures};
 use super::tokens::Tokens;
+use msf_smt::anonymous::short_name;
 use msf_smt::operator::declarations::{bound_names, renamed_words, taken_names, words_of};
 use msf_smt::operator::perturbation::{OF_OWN_WORDS, is_built_in};
 use msf_smt::smtlib::parser::NamesInText;
@@ -165,24 +166,8 @@ fn shortened<N: Eq + Hash>(
     old: impl Iterator<Item = N>,
     is_taken: impl Fn(Symbol) -> bool,
 ) -> FxHashMap<N, Symbol> {
-    old.zip(short_names().filter(|&name| !is_taken(name))).collect()
-}
-
-/// `a` to `z`, then `aa`, `ab`…
-fn short_names() -> impl Iterator<Item = Symbol> {
-    (0_usize..).map(|number| {
-        let mut rest = number;
-        let mut name = String::new();
-        loop {
-            name.insert(0, char::from(b'a' + (rest % 26) as u8));
-            rest /= 26;
-            if rest == 0 {
-                break;
-            }
-            rest -= 1;
-        }
-        Symbol::new(&name)
-    })
+    let names = (0..).map(|place| Symbol::new(&short_name(place)));
+    old.zip(names.filter(|&name| !is_taken(name))).collect()
 }
 
 /// Short names for sorts, constructors and bound variables too, also in the text of patterns and

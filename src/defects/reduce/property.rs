@@ -19,7 +19,7 @@ pub(crate) use command::ExitCode;
 pub(crate) use good::StillGood;
 pub(crate) use opposed::Opposed;
 pub(crate) use prescreen::Prescreen;
-pub(crate) use slow::{Robustness, Slow, SlowSettings, not_quick, refusal};
+pub(crate) use slow::{Robustness, Slow, SlowSettings, not_quick, refusal, tells_of_failed_run};
 pub(crate) use unstable::Unstable;
 
 /// How hard a property is looked at.

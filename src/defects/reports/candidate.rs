@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::performance::RunRow;
 use msf_solvers::evaluate::evaluation::Timed;
+use msf_support::duration::round_seconds;
 use msf_support::markdown::{fenced, plain};
 use msf_support::spreadsheet::without_formulas;
 
@@ -97,7 +98,7 @@ pub(crate) fn candidate_report(
          Found by the search (script {id}, generation {generation}), whose times are only \
          indicative. {clues}Not confirmed{why}.\n\n{script}",
         clues = clues.map(|it| format!("{it} ")).unwrap_or_default(),
-        limit = search.limit_seconds,
+        limit = round_seconds(search.limit_seconds),
         answer = search.reference.answer,
         seconds = search.reference.cpu_seconds,
         why = if reason.is_empty() { " yet".to_owned() } else { format!(": {}", plain(reason)) },

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::CauseReport;
+use super::public::Public;
 use super::severity::Severity;
 use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Growth, WhereTime};
@@ -36,6 +37,11 @@ pub(crate) struct DefectReport {
     /// Whether a search found the reported script.
     #[serde(skip)]
     pub(crate) is_fuzzed: bool,
+    /// Whether that script has nothing from a user's file.
+    #[serde(rename = "generated", skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_generated: bool,
+    #[serde(skip)]
+    pub(crate) public: Public,
     /// Without a reference, a cause is only described, and never confirmed.
     #[serde(skip)]
     pub(crate) has_reference: bool,

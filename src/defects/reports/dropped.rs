@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::Stopped;
 use crate::defects::oracle::performance::Reason as Refusal;
+use msf_solvers::solver::answer::Answer;
 use msf_support::markdown::plain;
 
 /// With more dismissed scripts than this, the list only counts them.
@@ -43,8 +44,10 @@ pub(crate) enum Reason {
     NotConfirmed(Refusal),
     /// The confirmation of another script with its cause has failed.
     OtherNotConfirmed(Refusal),
-    /// It cannot be read, a solver refuses it, or its times do not fit. The text says which.
+    /// It asks nothing, or its times do not fit. The text says which.
     Unfit(String),
+    /// It cannot be read, or a solver refuses it or was killed. The text says which.
+    NotRun(String),
     /// This program failed on it.
     Internal(String),
 }
@@ -55,6 +58,19 @@ impl Reason {
         matches!(
             self,
             Reason::NotTried(_) | Reason::Probably(_) | Reason::Resembles(_) | Reason::Unreduced
+        )
+    }
+
+    /// Whether the attempt to check it says nothing about the target's speed.
+    pub(crate) fn is_failed_check(&self) -> bool {
+        matches!(
+            self,
+            Reason::NotRun(_)
+                | Reason::Internal(_)
+                | Reason::NotConfirmed(
+                    Refusal::TargetEnds(Answer::Killed)
+                        | Refusal::ReferenceNotQuick(Answer::Killed)
+                )
         )
     }
 
@@ -71,7 +87,9 @@ impl Reason {
             Reason::WrongReference => "the reference has a fault",
             Reason::KnownPattern(_) | Reason::KnownCause(_) => "known",
             Reason::NotConfirmed(_) | Reason::OtherNotConfirmed(_) => "not confirmed",
-            Reason::Unfit(_) => "unreadable, refused, or not slow for the target alone",
+            Reason::Unfit(_) | Reason::NotRun(_) => {
+                "unreadable, refused, or not slow for the target alone"
+            }
             Reason::Internal(_) => "internal error",
         }
     }
@@ -99,7 +117,7 @@ impl fmt::Display for Reason {
             Reason::OtherNotConfirmed(refusal) => {
                 write!(f, "another script of its cause was not confirmed: {refusal}")
             }
-            Reason::Unfit(why) => f.write_str(why),
+            Reason::Unfit(why) | Reason::NotRun(why) => f.write_str(why),
             Reason::Internal(message) => write!(f, "{kind}: {message}"),
         }
     }

@@ -8,7 +8,12 @@ use crate::defects::oracle::evidence::{Inputs, PrintedScript};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::verification::Verification;
+use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, cell, code, fenced, plain};
+
+/// A page with a longer script, or with more values of a model, could not be read.
+const MOST_BYTES: usize = 64 << 10;
+const MOST_VALUES: usize = 200;
 
 /// One line that says which solver fails how on `script`, and which does not.
 pub(crate) fn title(confirmed: &Confirmed, script: &str) -> String {
@@ -100,7 +105,7 @@ impl Sections<'_> {
             .left("run", |row| row.step)
             .left("solver", |row| cell(&row.solver))
             .left("seed", |row| row.seed.map_or("default".to_owned(), |seed| seed.to_string()))
-            .right("limit", |row| format!("{} s", row.limit_seconds))
+            .right("limit", |row| format!("{} s", round_seconds(row.limit_seconds)))
             .left("answer", |row| row.timed.answer.name())
             .right("CPU", |row| seconds(row.timed.cpu_seconds))
             .right("memory", |row| match row.timed.peak_memory_bytes {
@@ -174,7 +179,7 @@ impl Sections<'_> {
             profile.slow,
             profile.gave_up,
             profile.answered,
-            self.confirmed.seed_limit_seconds(),
+            round_seconds(self.confirmed.seed_limit_seconds()),
         )?;
         for each in &self.confirmed.contradictions {
             let row = &each.counterclaim;
@@ -200,14 +205,22 @@ pub(crate) fn as_found(found: &PrintedScript) -> String {
 }
 
 fn write_model(out: &mut String, model: &Model) -> std::fmt::Result {
-    let lines: Vec<String> =
-        model.values.iter().map(|(name, value)| format!("{name} = {value}")).collect();
+    let shown = model.values.iter().take(MOST_VALUES);
+    let mut lines: Vec<String> = shown.map(|(name, value)| format!("{name} = {value}")).collect();
+    if model.values.len() > MOST_VALUES {
+        lines.push(format!("… and {} more", model.values.len() - MOST_VALUES));
+    }
     writeln!(out, "{}", fenced("", &lines.join("\n")))
 }
 
 fn write_printed(out: &mut String, heading: &str, printed: &PrintedScript) -> std::fmt::Result {
-    let (dialect, text) = (&printed.dialect, fenced("smt2", printed.text.trim_end()));
-    writeln!(out, "{heading} ({dialect}, {} bytes):\n\n{text}", printed.text.len())
+    let PrintedScript { dialect, text } = printed;
+    write!(out, "{heading} ({dialect}, {} bytes)", text.len())?;
+
+    if text.len() > MOST_BYTES {
+        return writeln!(out, ". It is too long for this page: see the `.smt2` files beside it.\n");
+    }
+    writeln!(out, ":\n\n{}", fenced("smt2", text.trim_end()))
 }
 
 /// Seconds with three significant decimals at least where runs are short.

@@ -6,6 +6,7 @@ use crate::defects::explain::growth::NOISE_SECONDS;
 use crate::defects::explain::{
     Along, Fit, Form, Growth, Hot, HotFunction, Law, Measured, Ranking, RunTotals, WhereTime,
 };
+use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, cell};
 
 /// The section "Where the time goes".
@@ -27,7 +28,7 @@ fn write_hot(out: &mut String, hot: &Hot) -> std::fmt::Result {
         out,
         "{}, {} s of CPU time each: {}",
         hot.instrumented,
-        hot.limit_seconds,
+        round_seconds(hot.limit_seconds),
         totals(&hot.slow)
     )?;
     match &hot.fast {
@@ -78,6 +79,7 @@ fn add_counts<T: Copy>(table: Table<T>, counts: fn(T) -> (u64, u64, Option<f64>,
 pub(crate) fn how_it_grows(growth: &Growth) -> String {
     let mut out = String::from("## How it grows\n\n");
     let Growth { target, reference, limit_seconds, trivial_seconds, dimensions } = growth;
+    let limit_seconds = round_seconds(*limit_seconds);
     let _ = writeln!(
         out,
         "{target} and {reference} on scaled copies of the script, {limit_seconds} s of CPU time \
@@ -119,7 +121,10 @@ fn write_along(out: &mut String, along: &Along, growth: &Growth) -> std::fmt::Re
 fn law_in_words(law: &Law, title: &str, limit: f64) -> String {
     match law {
         Law::SlowAtEverySize => {
-            format!("**Slow at every size**: nothing is answered within {limit} s.")
+            format!(
+                "**Slow at every size**: nothing is answered within {} s.",
+                round_seconds(limit)
+            )
         }
         Law::FastAtEverySize => {
             "**Fast at every size**: never measurably slower than the trivial script.".to_owned()

@@ -14,6 +14,8 @@ use msf_support::markdown::{Table, code, fenced, plain, plain_cell};
 
 /// The program in a defect's folder that prints its script at any size.
 pub(crate) const PROGRAM: &str = "grow.py";
+/// The same with the user's words, if that one has others.
+pub(crate) const PRIVATE_PROGRAM: &str = "private-grow.py";
 /// A table shows the smallest size, and so many of the largest.
 const MOST_ROWS: usize = 7;
 
@@ -56,7 +58,41 @@ impl GrowthReport {
 
     /// The law, the example, the table of sizes and the program.
     pub(crate) fn markdown(&self, target: &str, reference: &str) -> String {
-        let GrowthReport { law, measure, size, .. } = self;
+        format!(
+            "{} This is the script for n = {EXAMPLE_SIZE}:\n\n{}\n{}\n\
+             Save this program as `{PROGRAM}` in an empty folder. {}:\n\n{}",
+            self.describe_law(target),
+            fenced("smt2", self.example.trim_end()),
+            self.table(target, reference),
+            self.describe_command(),
+            fenced("python", self.python.trim_end())
+        )
+    }
+
+    /// The same with a sentence in place of the example and the program.
+    pub(super) fn markdown_without_script(
+        &self,
+        target: &str,
+        reference: &str,
+        instead: &str,
+    ) -> String {
+        format!("{}\n\n{}\n{instead}\n", self.describe_law(target), self.table(target, reference))
+    }
+
+    pub(super) fn describe_command(&self) -> String {
+        // The program prints SMT-LIB 2.6.
+        let spelling = match &self.dialect {
+            Some(dialect) => format!(" | mulstringfuzz convert - --dialect {dialect}"),
+            None => String::new(),
+        };
+        format!(
+            "`python3 {PROGRAM} {}{spelling} > instance.smt2` then writes a slow script",
+            self.size
+        )
+    }
+
+    fn describe_law(&self, target: &str) -> String {
+        let GrowthReport { law, measure, .. } = self;
         let words = match law {
             Law::Polynomial { .. } => "",
             Law::Exponential { .. } => " That is exponential.",
@@ -64,26 +100,11 @@ impl GrowthReport {
             Law::Steep => " The measured sizes are too few or too irregular for a law.",
         };
 
-        // The program prints SMT-LIB 2.6.
-        let spelling = match &self.dialect {
-            Some(dialect) => format!(" | mulstringfuzz convert - --dialect {dialect}"),
-            None => String::new(),
-        };
-
         let mut out =
             format!("The CPU time of {} {law}, where n is {measure}.{words}", plain(target));
         if let Some(function) = &self.function {
             let _ = write!(out, " Most of it is spent in {}.", code(function));
         }
-        let _ = write!(
-            out,
-            " This is the script for n = {EXAMPLE_SIZE}:\n\n{}\n{}\n\
-             Save this program as `{PROGRAM}` in an empty folder. \
-             `python3 {PROGRAM} {size}{spelling} > instance.smt2` then writes a slow script:\n\n{}",
-            fenced("smt2", self.example.trim_end()),
-            self.table(target, reference),
-            fenced("python", self.python.trim_end())
-        );
         out
     }
 

@@ -9,6 +9,8 @@ mod tracker;
 
 use std::fmt::Write;
 
+use super::DefectReport;
+use super::public::Public;
 use super::symptom::{Words, stuck_command};
 use crate::defects::matrix::{Cell, Matrix};
 use crate::defects::oracle::machine::Machine;
@@ -19,6 +21,22 @@ pub(crate) use regression::Basis;
 
 /// Scripts of more bytes than this are to be attached.
 const MOST_INLINE: usize = 8 << 10;
+/// The file of such a script. GitHub takes no file that ends in `.smt2`.
+pub(crate) const ATTACHMENT: &str = "reduced.smt2.txt";
+const UNFINISHED: &str = "The reduction did not finish, so a smaller script may show this too.";
+const RENAMED: &str = "Names and literals were replaced after these measurements. One more run of \
+                       each solver showed the same defect.";
+
+impl DefectReport {
+    /// The text of [`ATTACHMENT`], if its issue names that.
+    pub(crate) fn attachment(&self) -> Option<&str> {
+        self.public_script().filter(|it| self.cause.growth.is_none() && is_attached(it))
+    }
+}
+
+fn is_attached(script: &str) -> bool {
+    script.trim_end().len() > MOST_INLINE
+}
 
 /// What an issue is made of.
 #[derive(Clone, Copy, Debug)]
@@ -27,6 +45,8 @@ pub(crate) struct Issue<'a> {
     /// The reduced script, and its bytes before the reduction.
     pub(crate) script: &'a str,
     pub(crate) found_bytes: Option<usize>,
+    /// Whether that script may be shown.
+    pub(crate) public: &'a Public,
     /// Whether the reduction came to its end.
     pub(crate) is_reduced: bool,
     /// Whether a search found the script.
@@ -89,11 +109,20 @@ impl Issue<'_> {
     }
 
     fn input(&self) -> String {
-        let script = self.script.trim_end();
-        if script.len() > MOST_INLINE {
-            return format!("Attached: `reduced.smt2` ({} bytes).", self.script.len());
-        }
-        fenced("smt2", script).trim_end().to_owned()
+        let shown = match self.public {
+            Public::Withheld(why) => return why.describe().to_owned(),
+            _ if is_attached(self.script) => {
+                format!("Attached: `{ATTACHMENT}` ({} bytes).", self.script.len())
+            }
+            _ => fenced("smt2", self.script.trim_end()).trim_end().to_owned(),
+        };
+        shown + &self.describe_renaming()
+    }
+
+    /// A further paragraph, or nothing.
+    fn describe_renaming(&self) -> String {
+        let is_renamed = matches!(self.public, Public::Renamed(_));
+        if is_renamed { format!("\n\n{RENAMED}") } else { String::new() }
     }
 
     fn measurements(&self) -> String {
@@ -128,13 +157,15 @@ impl Issue<'_> {
     /// What it was reduced from, and what other versions make of it.
     fn context(&self) -> String {
         let mut text = match self.found_bytes {
+            // Shorter names alone are no reduction.
+            _ if !self.is_reduced && !matches!(self.public, Public::Original) => {
+                UNFINISHED.to_owned()
+            }
             Some(bytes) if bytes > self.script.len() => format!("Reduced from {bytes} bytes."),
             Some(bytes) if bytes < self.script.len() => {
                 format!("It was rewritten from a script of {bytes} bytes.")
             }
-            _ if !self.is_reduced => {
-                "The reduction did not finish, so a smaller script may show this too.".to_owned()
-            }
+            _ if !self.is_reduced => UNFINISHED.to_owned(),
             // A smaller one may exist, but have failed its confirmation or the test for luck.
             _ => "No smaller script was found that shows this as clearly.".to_owned(),
         };
@@ -186,8 +217,10 @@ pub(crate) mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::defects::growth::Law;
     use crate::defects::matrix::{Measure, Row, Verdict};
-    use crate::defects::reports::Onset;
+    use crate::defects::reports::growth::GrowthReport;
+    use crate::defects::reports::{CauseReport, Onset};
 
     pub(crate) fn confirmed(target: &str) -> Confirmed {
         let run = |step: serde_json::Value, solver: &str, result: &str, seconds: f64| {
@@ -247,6 +280,7 @@ pub(crate) mod tests {
             title: &title,
             script: "(assert true)\n",
             found_bytes: Some(443),
+            public: &Public::Original,
             is_reduced: true,
             is_fuzzed: true,
             fails_in_safe_mode: Some(false),
@@ -301,6 +335,36 @@ pub(crate) mod tests {
                 .starts_with("z3@5.4.1 does not finish the `apply` after its answer in 5 s")
         );
         assert!(title("(check-sat)\n").starts_with("z3@5.4.1 gives no answer in 5 s"));
+    }
+
+    #[test]
+    fn a_long_script_or_program_is_attached_under_a_name_that_github_takes() {
+        let long = "(assert true)\n".repeat(5_000);
+        let confirmed = confirmed("z3@5.5.0");
+        let issue = Issue {
+            title: "slow",
+            script: &long,
+            found_bytes: None,
+            public: &Public::Original,
+            is_reduced: false,
+            is_fuzzed: false,
+            fails_in_safe_mode: None,
+            confirmed: &confirmed,
+            machine: &Machine::this(),
+            family: "z3",
+            logic: None,
+            versions: None,
+        };
+        let history = issue.history(None, Basis::SingleRuns);
+        assert!(issue.markdown(&history).contains("Attached: `reduced.smt2.txt`"));
+
+        let stored = json!({
+            "law": Law::Steep, "measure": "", "size": 3, "sizes": [], "example": long,
+            "python": long,
+        });
+        let growth: GrowthReport = serde_json::from_value(stored).expect("a law");
+        let text = issue.markdown_of_growth(&growth, &CauseReport::default(), &history);
+        assert!(text.contains("Attached: `grow.py`") && text.len() < MOST_INLINE, "{text}");
     }
 
     #[test]

@@ -10,6 +10,7 @@ use crate::defects::known;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::oracle::performance::NotConfirmed;
+use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, fenced, plain, plain_cell};
 use msf_support::number::counted;
 
@@ -95,7 +96,7 @@ impl DefectReport {
         for example in &self.examples {
             let state = if example.reduced { "" } else { " (not reduced)" };
             let _ = writeln!(out, "\n{}{state}: {}.", plain(&example.name), example.symptom);
-            if example.text.len() <= MOST_SHOWN {
+            if (1..=MOST_SHOWN).contains(&example.text.len()) {
                 let _ = write!(out, "\n{}", fenced("smt2", example.text.trim_end()));
             }
         }
@@ -184,6 +185,7 @@ pub(crate) fn variants<'a>(
         .left("form", |it| plain_cell(it.name))
         .left("answer", |it| it.timed.answer.name())
         .right("CPU", |it| format!("{:.2} s", it.timed.cpu_seconds));
+    let limit_seconds = round_seconds(limit_seconds);
     format!("\n## Equivalent forms\n\n{table}\nOne run each, {limit_seconds} s at most.\n")
 }
 

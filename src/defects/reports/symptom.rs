@@ -7,6 +7,7 @@ use crate::defects::oracle::performance::Confirmed;
 use msf_smt::smtlib::expression::expression_length;
 use msf_smt::smtlib::script::Command;
 use msf_smt::smtlib::symbol::Symbol;
+use msf_support::duration::round_seconds;
 use msf_support::markdown::code;
 
 const QUERY: &str = "(check-sat";
@@ -88,8 +89,10 @@ impl Words {
         match confirmed.symptom() {
             Symptom::NoAnswer | Symptom::Growth => {
                 let fails = words_for_stuck(confirmed, script);
-                let time =
-                    format!("{} s of CPU time", confirmed.settings.confirm_limit.as_secs_f64());
+                let time = format!(
+                    "{} s of CPU time",
+                    round_seconds(confirmed.settings.confirm_limit.as_secs_f64())
+                );
                 Words::new(format!("{fails} in {time}"), format!("{fails} within {time}"))
             }
             Symptom::Slower => {

@@ -33,8 +33,8 @@ pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
         .partition(|file| is_script(file));
     if let Some(first) = skipped.first() {
         note::once(&format!(
-            "{}: {} skipped, such as {}: scripts end in .smt2 or .smt, optionally followed by .gz \
-             or .zst",
+            "{}: {} skipped, such as {}: scripts end in .smt2 or .smt, optionally followed by \
+             .gz, .xz or .zst",
             path.display(),
             counted(skipped.len(), "file"),
             first.strip_prefix(path).unwrap_or(first).display()
@@ -60,7 +60,7 @@ fn files_below(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
 
 /// Whether a file in a folder has the name of a script. macOS keeps a file's attributes in
 /// `._NAME`.
-pub(super) fn is_script(file: &Path) -> bool {
+pub(crate) fn is_script(file: &Path) -> bool {
     uncompressed_name(file)
         .extension()
         .is_some_and(|it| ["smt2", "smt"].iter().any(|end| it.eq_ignore_ascii_case(end)))

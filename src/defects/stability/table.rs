@@ -6,6 +6,7 @@ use super::{Run, Stabilities, Stability, Verdict};
 use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::forms::Change;
 use msf_solvers::solver::answer::Answer;
+use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, plain, plain_cell};
 
 impl Stabilities {
@@ -36,7 +37,7 @@ impl Stabilities {
             out,
             "{table}\nThe counts are of forms that are answered within {} s. Times are CPU \
              seconds.",
-            self.limit_seconds
+            round_seconds(self.limit_seconds)
         )?;
         let remarks = self.rows.iter().flat_map(|row| {
             row.remarks()

@@ -27,6 +27,9 @@ pub(crate) struct Candidate {
     pub(crate) search: SearchResult,
     #[serde(default)]
     pub(crate) origin: Origin,
+    /// Whether the search has no seeds.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_generated: bool,
     #[serde(rename = "place", default, skip_serializing_if = "Option::is_none")]
     pub(crate) clues: Option<Clues>,
 }
@@ -81,10 +84,17 @@ impl Store {
     /// Evaluations end in any order, so the candidates that arrive between two steps are sorted by
     /// script. The order of the entries breaks ties, and must not depend on the number of jobs.
     pub(super) fn insert_candidate(&mut self, number: u32, candidate: Candidate) {
-        let Candidate { bred_as, script, text, search, origin, clues } = candidate;
+        let Candidate { bred_as, script, text, search, origin, is_generated, clues } = candidate;
         self.bred.insert(bred_as.clone());
-        let mut found =
-            Found { text, script, origin, clues, bred_as: Some(bred_as), ..Found::default() };
+        let mut found = Found {
+            text,
+            script,
+            origin,
+            is_generated,
+            clues,
+            bred_as: Some(bred_as),
+            ..Found::default()
+        };
         let folder = Folder::Candidate(number);
         folder.give_name(&mut found, &self.root);
         self.last_folder = self.last_folder.max(number);

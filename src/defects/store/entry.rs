@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use super::anonymous::Anonymised;
 use super::candidates::Folder;
 use super::clues::Outline;
 use super::event::{
@@ -41,6 +42,7 @@ pub(crate) struct Entry {
     pub(crate) judged: Option<Box<Judgement>>,
     /// Whether it was reduced further after it was judged.
     pub(crate) is_judgement_old: bool,
+    pub(super) anonymised: Option<Anonymised>,
     pub(crate) number: Option<u32>,
     pub(crate) location: Option<Box<Location>>,
     pub(crate) explained: Option<Box<Explained>>,
@@ -251,6 +253,7 @@ impl Entry {
                 self.ran = None;
                 self.is_judgement_old = false;
             }
+            Fact::Anonymised(checked) => self.anonymised = Some(checked),
             Fact::Searched(search) => self.search = Some(search),
             Fact::Folder(folder) => self.folder = folder,
             Fact::Bisected(culprit) => self.culprit = Some(culprit),

@@ -6,6 +6,7 @@ use std::time::Duration;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use super::anonymous::Anonymised;
 use super::candidates::{Candidate, Folder};
 use super::clues::Clues;
 use super::signature::Signature;
@@ -135,6 +136,9 @@ pub(crate) struct Found {
     pub(crate) part_of: Option<usize>,
     #[serde(default)]
     pub(crate) origin: Origin,
+    /// Whether a search without seeds has made it, so that it has none of a user's words.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_generated: bool,
     /// Whether the run that it comes from has confirmed it.
     pub(crate) confirmed_by_run: bool,
     /// The limit at which `compare` has found the target worse. It replaces that of the store.
@@ -205,6 +209,8 @@ pub(crate) enum Fact {
     /// The runs of a confirmation of this script that was stopped.
     Ran(Box<(Stored, Vec<RunRow>)>),
     Judged(Box<Judgement>),
+    /// Whether the defect shows without the user's words.
+    Anonymised(Anonymised),
     /// The number of the defect that it has confirmed.
     Numbered(u32),
     Located(Box<Location>),

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::analysis::Finding;
+use super::anonymous::{Anonymised, Anonymous};
 use super::entry::Entry;
 use super::event::{Fact, Setting};
 use super::judging::Judging;
@@ -124,6 +125,17 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         Ok(None)
     }
 
+    /// Whether a copy of a confirmed script with other words shows its defect; `None` if the runs
+    /// say nothing.
+    fn shows_defect(
+        &self,
+        _copy: &Script,
+        _entry: &Entry,
+        _work: &Work<'_>,
+    ) -> Result<Option<bool>, OracleError> {
+        Ok(None)
+    }
+
     /// The script with bit-vectors that are wide enough for a confirmation.
     fn widen(&self, _script: &Script, _work: &Work<'_>) -> Result<Option<Script>, OracleError> {
         Ok(None)
@@ -227,6 +239,37 @@ impl<'a> Work<'a> {
         entry: &Entry,
         examiner: &dyn Examine,
     ) -> Result<(), Error> {
+        match step {
+            Step::Locate => {
+                self.anonymise(entry, examiner)?;
+                if entry.location.is_some() { Ok(()) } else { self.do_step(step, entry, examiner) }
+            }
+            // The issue needs this at once, because the budget may end before any other step.
+            Step::Confirm => {
+                self.do_step(step, entry, examiner)?;
+
+                let mut judged = entry.clone();
+                self.facts.iter().for_each(|fact| judged.apply(fact.clone()));
+                match self.anonymise(&judged, examiner) {
+                    Err(OracleError::Interrupted) => Ok(()),
+                    checked => Ok(checked?),
+                }
+            }
+            _ => self.do_step(step, entry, examiner),
+        }
+    }
+
+    /// Notes whether a confirmed defect shows without the user's words, unless that is known.
+    fn anonymise(&mut self, entry: &Entry, examiner: &dyn Examine) -> Result<(), OracleError> {
+        let Some(copy) = Anonymous::find_unchecked(entry) else { return Ok(()) };
+
+        if let Some(shows_defect) = examiner.shows_defect(&copy.failing(), entry, self)? {
+            self.facts.push(Fact::Anonymised(Anonymised { digest: copy.digest(), shows_defect }));
+        }
+        Ok(())
+    }
+
+    fn do_step(&mut self, step: Step, entry: &Entry, examiner: &dyn Examine) -> Result<(), Error> {
         let is_first_reduction = step.shrinks() && entry.has_evidence() && entry.reduced.is_none();
         let has_no_time = is_first_reduction && self.most_seconds <= 0.0;
 

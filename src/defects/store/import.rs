@@ -105,7 +105,9 @@ fn adopt_from(
             | Fact::Ran(_)
             | Fact::Bisected(_) => true,
             Fact::Numbered(_) => keeps_numbers,
-            Fact::Judged(_) | Fact::Located(_) | Fact::Explained(_) => has_limits,
+            Fact::Judged(_) | Fact::Anonymised(_) | Fact::Located(_) | Fact::Explained(_) => {
+                has_limits
+            }
         };
         facts(entry).filter(holds).for_each(|fact| store.note(id, fact));
     }
@@ -162,7 +164,7 @@ pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
 /// Makes the templates that it leaves out candidates of `store`. As seeds they would not be slow.
 pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store) {
     for entry in find_unconfirmed(other) {
-        let Found { bred_as, script, text, origin, clues, .. } = entry.found.clone();
+        let Found { bred_as, script, text, origin, is_generated, clues, .. } = entry.found.clone();
         let (Some(growing), Some(bred_as), Some(search)) =
             (entry.growing(), bred_as, entry.search.as_deref().cloned())
         else {
@@ -171,7 +173,7 @@ pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store) {
 
         // The target has changed since, so the template is timed again.
         let form = Form::of_template(Growing { series: None, ..growing.clone() });
-        let candidate = Candidate { bred_as, script, text, search, origin, clues };
+        let candidate = Candidate { bred_as, script, text, search, origin, is_generated, clues };
         if let Some(id) = store.add_candidate(candidate) {
             store.note(id, Fact::Narrowed(Box::new(form)));
         }
@@ -286,6 +288,7 @@ fn facts(entry: &Entry) -> impl Iterator<Item = Fact> + use<> {
         reduced.map(Fact::Reduced),
         is_generalised.then(|| Fact::Generalised(pattern.map(|(learned, _)| learned))),
         judged.map(Fact::Judged),
+        entry.anonymised.clone().map(Fact::Anonymised),
         ran.map(Fact::Ran),
         number.map(Fact::Numbered),
         entry.culprit.clone().map(Fact::Bisected),

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::anonymous::Anonymous;
 use super::entry::Entry;
 use super::event::Origin;
 use super::examine::Examine;
@@ -94,7 +95,10 @@ impl Pending<'_> {
             }
             Step::Locate => {
                 let is_final = |it: &Entry| it.is_confirmed() || !has_reference;
-                self.reported(|it| is_final(it) && it.location.is_none() && examiner.locates())
+                // The step also makes up for a check without the user's words that was stopped.
+                let is_open =
+                    |it: &Entry| it.location.is_none() || Anonymous::find_unchecked(it).is_some();
+                self.reported(|it| is_final(it) && examiner.locates() && is_open(it))
             }
             Step::Generalise => {
                 store.causes().filter(|it| self.needs_pattern(it)).map(|it| it.best).collect()

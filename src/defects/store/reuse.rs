@@ -141,6 +141,7 @@ impl Inputs {
         if let Some(&(run, id)) = self.of_runs.get(&found.path) {
             let of_run = &mut self.runs[run].entries[id].found;
             found.origin = of_run.origin;
+            found.is_generated = of_run.is_generated;
             found.clues.clone_from(&of_run.clues);
             found.stands_for = std::mem::take(&mut of_run.stands_for);
         }

@@ -306,6 +306,15 @@ impl Examine for Session {
         self.compare_with(reference, 0.0, script, confirmed, work)
     }
 
+    fn shows_defect(
+        &self,
+        copy: &Script,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Option<bool>, OracleError> {
+        self.repeat_on_copy(copy, entry, work)
+    }
+
     fn widen(&self, script: &Script, work: &Work<'_>) -> Result<Option<Script>, OracleError> {
         let slow = self.analysis(work).fit_limits(script)?.careful_property();
         Widening { slow: &slow, limit: self.limits.confirm_limit, known: &self.known }
@@ -344,16 +353,14 @@ impl Examine for Session {
     fn can_explain_more(&self, entry: &Entry) -> bool {
         if let Some(growing) = entry.growing() {
             // Any option or release may change the time of a hard problem.
-            return entry.explained.is_none() && !growing.function.is_sat_search();
+            let lacks_cures = entry.explained.is_none() && !growing.function.is_sat_search();
+            return lacks_cures || self.lacks_other_versions(entry);
         }
-        let Some(Explained { versions, growth, where_time_goes, .. }) = entry.explained.as_deref()
-        else {
+        let Some(Explained { growth, where_time_goes, .. }) = entry.explained.as_deref() else {
             return true;
         };
-        let was_asked =
-            |name: &str| versions.iter().any(|matrix| matrix.solvers.iter().any(|it| it == name));
         let is_counted = matches!(where_time_goes, Some(WhereTime::Counted(_)));
-        !self.also.iter().all(|prover| was_asked(prover.name()))
+        self.lacks_other_versions(entry)
             || self
                 .explainer
                 .as_ref()

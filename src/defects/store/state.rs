@@ -11,7 +11,9 @@ use super::grouping::{Cause, Grouping};
 use super::probable_causes::ProbableCauses;
 use super::signature::Signature;
 use super::steps::Step;
+use super::views::Witnesses;
 use crate::defects::reports::expenses::{Expense, Purpose};
+use msf_support::number::counted;
 use msf_support::storage::json_lines::{self, Unsaved};
 use msf_support::storage::{RecordError, names};
 
@@ -81,13 +83,19 @@ impl Store {
     /// The store in a folder, if it has one. Nothing is written, so another process may work there.
     pub(crate) fn read(folder: &Path) -> Result<Option<Self>, RecordError> {
         let path = folder.join(names::STORE);
-        let advice = "restore the file, or remove it to have the candidates examined again";
+        let advice = "restore the file, or remove it to go on from the scripts in the folders";
+        let witnesses = Witnesses::read(folder);
+        let existed = path.is_file();
         let (events, saved) = json_lines::read::<Event>(&path, advice)?;
         let damaged = |line: usize, why: &str| {
             RecordError::damaged(&path, format!("line {line}: {why}; {advice}"))
         };
 
         let mut store = match events.first() {
+            // The first save is atomic, so no kill leaves a file without it.
+            None if existed => {
+                return Err(damaged(1, "it is empty or cut, and has no record left"));
+            }
             None => return Ok(None),
             Some(Event::Setting(setting)) => {
                 Store { saved, unsaved: Unsaved::default(), ..Store::new(folder, *setting.clone()) }
@@ -109,7 +117,15 @@ impl Store {
 
         store.name_by_folders();
         store.group();
-        Ok(Some(store))
+
+        let lost = witnesses.find_lost(&store);
+        let Some(first) = lost.first() else { return Ok(Some(store)) };
+        let why = format!(
+            "it has lost the records of {}, beginning with {}; {advice}",
+            counted(lost.len(), "folder"),
+            first.display()
+        );
+        Err(RecordError::damaged(&path, why))
     }
 
     fn apply(&mut self, event: Event) {
@@ -130,7 +146,11 @@ impl Store {
                         self.entries[whole].former_folders.extend(former);
                         self.last_folder = self.last_folder.max(folder.map_or(0, Folder::number));
                     }
-                    Fact::Searched(_) | Fact::Ran(_) | Fact::Located(_) | Fact::Explained(_) => {}
+                    Fact::Searched(_)
+                    | Fact::Ran(_)
+                    | Fact::Anonymised(_)
+                    | Fact::Located(_)
+                    | Fact::Explained(_) => {}
                     _ => self.changed.push(id),
                 }
                 self.entries[id].apply(fact);
@@ -239,6 +259,12 @@ impl Store {
 
     pub(crate) fn entries(&self) -> &[Entry] {
         &self.entries
+    }
+
+    /// How many scripts it was given to examine.
+    pub(super) fn count_scripts(&self) -> usize {
+        let wholes = self.entries.iter().filter(|it| it.found.is_counted());
+        wholes.map(|it| 1 + it.found.stands_for.len()).sum()
     }
 
     /// The causes that `--known` does not cover.

@@ -157,15 +157,19 @@ impl Store {
             (Step::Confirm | Step::Repeat, Some(refusal)) => {
                 Some(format!("not confirmed: {}", refusal.reason))
             }
-            (Step::Confirm, None) => Some(format!("confirmed as defect {:03}{key}", cause.number?)),
-            (Step::Reduce(_), _) => {
-                let [before, after] =
-                    [&entry.found.script.0, entry.script()].map(|it| self.setting().text(it).len());
-                let which =
-                    if cause.reduced.len() == 1 { "a new cause" } else { "an earlier cause" };
-                let size = if entry.growing().is_some() { "a template of " } else { "" };
-                Some(format!("reduced from {before} to {size}{after} bytes, {which}{key}"))
+            (Step::Confirm, None) => {
+                let best = &self.entries[cause.best];
+                let bytes = self.setting().text(best.reported()).len();
+                let form = if best.growing().is_some() { "template" } else { "script" };
+                let number = cause.number?;
+                Some(format!("confirmed as defect {number:03} with a {form} of {bytes} bytes{key}"))
             }
+            // This promises no size and no new cause. The confirmation may fall back on a larger
+            // script, and those of `--known` are only compared now.
+            (Step::Reduce(_), _) => Some(match cause.number {
+                Some(number) => format!("reduced, has the cause of defect {number:03}{key}"),
+                None => format!("reduced, not confirmed yet{key}"),
+            }),
             _ => None,
         }
     }

@@ -318,7 +318,7 @@ fn a_smaller_script_that_is_no_regression_does_not_replace_one_that_is() {
 }
 
 #[test]
-fn a_store_that_is_cut_anywhere_opens_and_goes_on_and_damage_names_its_line() {
+fn a_store_that_is_cut_behind_its_first_save_opens_and_goes_on_and_damage_names_its_line() {
     let folder = tempfile::tempdir().expect("a folder");
     let (mut store, file) = (empty(folder.path()), folder.path().join("defects.jsonl"));
     let id = add_reduced_with(&mut store, AT, |_| {});
@@ -331,9 +331,15 @@ fn a_store_that_is_cut_anywhere_opens_and_goes_on_and_damage_names_its_line() {
         List::of(&read().expect("sound").expect("there"), None).json(),
         List::of(&store, None).json()
     );
+    let first_save = whole.find("\"saved\"\n").expect("a mark") + "\"saved\"\n".len();
     for length in (0..whole.len()).step_by(37) {
         fs::write(&file, &whole.as_bytes()[..length]).expect("writable");
-        let mut cut = read().expect("sound").unwrap_or_else(|| empty(folder.path()));
+        if length < first_save {
+            assert!(read().expect_err("damage").to_string().contains("no record left"));
+            continue;
+        }
+
+        let mut cut = read().expect("sound").expect("there");
         add_reduced_with(&mut cut, NUMBER, |_| {});
         cut.save().expect("writable");
         assert_eq!(groups(&read().expect("sound").expect("there")), groups(&cut));

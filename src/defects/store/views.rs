@@ -5,12 +5,15 @@ mod candidate;
 mod defect;
 mod files;
 mod list;
+mod losses;
+mod own;
 mod run;
 
 pub(crate) use crate::defects::reports::List;
 pub(crate) use candidate::{count_probable, count_unreduced, count_with_cause};
 pub(crate) use files::{OF_ALL_DEFECTS, causes_in, pages, withdrawn_in, write_triage};
 
+pub(super) use losses::Witnesses;
 pub(crate) use run::{RunFolders, Tally};
 
 /// The list of a triage, for people and for programs.

@@ -34,7 +34,8 @@ pub(crate) use log::ScreeningDetails;
 pub(crate) use log::{ObservationLog, Recorded, Similarities, StoppedWithin};
 pub(crate) use reader::read_records;
 pub(crate) use reader::{
-    DefectRun, RecordedDefect, read_defects, read_members, read_population, read_summary,
+    DefectRun, RecordedDefect, read_clock, read_defects, read_members, read_population,
+    read_summary,
 };
 pub(crate) use recorder::{OBSERVATION_LOG, Recorder};
 pub(crate) use result_set::ResultSet;

@@ -7,13 +7,18 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 
 use super::checkpoint::Checkpoint;
-use super::format::{DefectRecord, DefectState, Summary};
+use super::format::{DefectRecord, DefectState, Spent, Summary};
 use crate::defects::store::views::{RECORD, RUNS, SCRIPT};
 use msf_support::storage::{RecordError, names, read_json};
 
 /// The summary of a run; `None` while it has none.
 pub(crate) fn read_summary(root: &Path) -> Result<Option<Summary>, RecordError> {
     read_json(&root.join(names::SUMMARY))
+}
+
+/// What a search of only templates has used. Other runs have that in their log.
+pub(crate) fn read_clock(root: &Path) -> Option<Spent> {
+    read_json(&root.join(names::CLOCK)).ok()?
 }
 
 /// The scripts of the final population, by their numbers.

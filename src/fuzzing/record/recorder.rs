@@ -16,7 +16,7 @@ use super::format::{
 };
 use super::lessons::{Lesson, LessonStore};
 use super::log::ObservationLog;
-use super::reader::read_summary;
+use super::reader::{read_clock, read_summary};
 use super::result;
 use super::scripts::ScriptLog;
 use super::suspects::SuspectStore;
@@ -226,7 +226,7 @@ impl Recorder {
     /// What the run had used when it stopped last: the log does not have what was confirmed after
     /// its last record, but the summary has, where there is one.
     pub(crate) fn spent(&self) -> Spent {
-        let logged = self.log.spent();
+        let logged = read_clock(self.directory.root()).unwrap_or_else(|| self.log.spent());
         let Ok(Some(summary)) = read_summary(self.directory.root()) else { return logged };
         Spent {
             wall_seconds: logged.wall_seconds.max(summary.wall_seconds),
@@ -234,6 +234,11 @@ impl Recorder {
             solver_seconds: logged.solver_seconds.max(summary.solver_core_seconds),
             ..logged
         }
+    }
+
+    /// Keeps what a run without evaluations has used so far.
+    pub(crate) fn save_clock(&self, spent: Spent) -> Result<(), RecordError> {
+        self.directory.write_json(names::CLOCK, &spent)
     }
 
     /// What the run has learned so far.

@@ -2,16 +2,10 @@
 //! summary.
 
 use std::collections::BTreeMap;
-use std::fs::{self, File};
-use std::io;
-use std::path::Path;
+use std::fs;
 
 use super::format::{CoverageRow, FrontRow, Summary};
-use msf_support::storage::file::write_synced;
-use msf_support::storage::{RecordError, RunDirectory, names, table};
-
-/// Where scripts are put until they all are there.
-const NEW_POPULATION: &str = "population.new";
+use msf_support::storage::{RecordError, RunDirectory, names, rendered, table};
 
 /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV has
 /// it (not where no lines were counted), the summary (last: where it is, all is).
@@ -32,27 +26,21 @@ pub(super) fn write(
     directory.write_json(names::SUMMARY, summary)
 }
 
-/// Replaces the folder of the population as a whole.
+/// Replaces the scripts of the population. Other files in its folder are kept.
 fn replace_population(
     directory: &RunDirectory,
     population: &BTreeMap<String, String>,
 ) -> Result<(), RecordError> {
     let folder = directory.path(names::POPULATION);
-    let new = directory.path(NEW_POPULATION);
-    let remove = |path: &Path| match fs::remove_dir_all(path) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-        _ => Ok(()),
-    };
-    let write = || {
-        remove(&new)?;
-        fs::create_dir_all(&new)?;
-        for (name, script) in population {
-            write_synced(&new.join(name), script.as_bytes())?;
-        }
-        // The summary promises that all is there, also after a power cut.
-        File::open(&new)?.sync_all()?;
-        remove(&folder)?;
-        fs::rename(&new, &folder)
-    };
-    write().map_err(RecordError::write(&folder))
+    fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
+    for (name, script) in population {
+        rendered::write_if_changed(&folder.join(name), script.as_bytes())?;
+    }
+
+    rendered::prune(&folder, &|name| population.contains_key(name), &is_numbered_script)
+}
+
+/// Whether this is the name that a run gives to the file of a script.
+pub(super) fn is_numbered_script(name: &str) -> bool {
+    name.strip_suffix(".smt2").is_some_and(|it| it.len() >= 6 && it.parse::<u32>().is_ok())
 }

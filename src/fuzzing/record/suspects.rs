@@ -6,10 +6,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::format::SuspectRow;
+use super::result::is_numbered_script;
 use crate::defects::oracle::suspicion::Suspicion;
-use msf_support::storage::file::write_synced;
+use msf_support::storage::file::write_atomically;
 use msf_support::storage::table::Table;
-use msf_support::storage::{RecordError, names, read_rows};
+use msf_support::storage::{RecordError, names, read_rows, rendered};
 
 /// Suspects of one suspicion that are kept: more than a night of hunting can judge.
 const MOST: usize = 1000;
@@ -27,6 +28,9 @@ impl SuspectStore {
     pub(super) fn open(root: &Path) -> Result<Self, RecordError> {
         let folder = root.join(names::SUSPECTS);
         fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
+        // A kill may have left the hidden file that was to become a script.
+        rendered::prune(&folder, &|name| !name.starts_with('.'), &is_numbered_script)?;
+
         let table = Table::open(&root.join(names::SUSPECT_TABLE))?;
         let mut store = SuspectStore { root: root.to_owned(), table, classes: BTreeMap::new() };
         store.read_classes()?;
@@ -75,10 +79,7 @@ impl SuspectStore {
 
     /// Adds a suspect that is wanted.
     pub(super) fn add(&mut self, row: &SuspectRow, script: &str) -> Result<(), RecordError> {
-        // Only the row makes it a suspect. So a kill leaves no torn one, and no temporary file.
-        let path = suspect_path(&self.root, row.id);
-        write_synced(&path, script.as_bytes()).map_err(RecordError::write(&path))?;
-
+        write_atomically(&suspect_path(&self.root, row.id), script.as_bytes())?;
         self.table.append(row)?;
         self.classes.entry(row.suspicion).or_default().insert(row.class.clone());
         Ok(())

@@ -1,6 +1,7 @@
 //! The run checks its suspect answers beside the search, one at a time.
 
 use super::jobs::{Finished, Jobs};
+use super::monitor::Doing;
 use super::running::FuzzRun;
 use super::setup::Among;
 use msf_support::pool::Priority;
@@ -45,7 +46,7 @@ impl<'a> FuzzRun<'a> {
 
         self.checks.is_running = true;
         self.checks.begun_at = self.recorder.suspect_count();
-        jobs.pool.submit(Priority::Urgent, move |_| {
+        jobs.submit(Priority::Urgent, Doing::Checking, move || {
             Finished::Suspect(among, suspects.check_next(among, &halt))
         });
     }

@@ -7,7 +7,9 @@ use super::candidates::class_of;
 use super::error::FuzzRunError;
 use super::jobs::{Finished, Jobs, ScreenedTemplate};
 use super::ledger::weigh_causes;
+use super::monitor::Doing;
 use super::running::FuzzRun;
+use super::templates::Templates;
 use crate::defects::explain::Measured;
 use crate::defects::growth::{Screening, Slow};
 use crate::defects::reduce::property::Meter;
@@ -16,7 +18,7 @@ use crate::defects::store::{Candidate, Clues, Form, Origin, Stored};
 use crate::fuzzing::search::templates::Member;
 use msf_support::isolate::isolated;
 use msf_support::pool::Priority;
-use msf_support::storage::{names, read_json, write_atomically};
+use msf_support::storage::{RecordError, names, read_json, write_atomically};
 
 /// CPU seconds of search before the first template. A shorter run could confirm none.
 const FIRST_SECONDS: f64 = 20.0;
@@ -29,7 +31,15 @@ const FIRST_ID: u32 = 1 << 31;
 impl<'a> FuzzRun<'a> {
     pub(super) fn read_templates(&mut self) -> Result<(), FuzzRunError> {
         let path = self.recorder.directory().path(names::TEMPLATES);
-        self.templates = read_json(&path)?.unwrap_or_default();
+        self.templates = match read_json(&path) {
+            // The slow templates are in the store, so only the population and the counts are lost.
+            Err(error @ RecordError::Damaged { .. }) => {
+                let note = format!("warning: {error}; the search for templates begins again");
+                self.setup.monitor.note(&note);
+                Templates::default()
+            }
+            read => read?.unwrap_or_default(),
+        };
         Ok(())
     }
 
@@ -69,7 +79,7 @@ impl<'a> FuzzRun<'a> {
             let counted = Arc::clone(&counted);
             self.screened.push(None);
 
-            jobs.pool.submit(Priority::Ordinary, move |_| {
+            jobs.submit(Priority::Ordinary, Doing::Searching, move || {
                 let meter = Meter::default();
                 let screening =
                     isolated(|| solvers.screen_template(&template, &counted, &meter, &halt));
@@ -169,6 +179,7 @@ impl<'a> FuzzRun<'a> {
                 imported: None,
             },
             origin: Origin::Template,
+            is_generated: config.seeds.is_none(),
             clues: Some(Clues::default()),
         };
         self.has_news = true;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use super::error::FuzzRunError;
-use super::monitor::Monitor;
+use super::monitor::{Doing, Monitor};
 use super::setup::{Among, Examiner, Setup, Source};
 use crate::defects::growth::Screening;
 use crate::defects::oracle::{OracleError, no_thread};
@@ -154,15 +154,28 @@ impl<'a> Jobs<'_, 'a> {
         id: ScriptId,
         work: impl FnOnce(&Interrupt) -> Option<Result<Screened, EvaluateError>> + Send + 'a,
     ) {
-        let monitor = self.monitor;
         let halt = self.search_halt.clone();
 
-        self.pool.submit(Priority::Ordinary, move |job| {
-            monitor.job(job, true);
+        self.submit(Priority::Ordinary, Doing::Searching, move || {
             let evaluation = isolated(|| work(&halt)).transpose();
-            monitor.job(job, false);
-
             evaluation.map_or(Finished::Run, |it| Finished::Evaluation(id.0, Box::new(it)))
+        });
+    }
+
+    /// Gives work to a job, and tells the monitor while that job does it.
+    pub(super) fn submit(
+        &self,
+        priority: Priority,
+        doing: Doing,
+        work: impl FnOnce() -> Finished + Send + 'a,
+    ) {
+        let monitor = self.monitor;
+
+        self.pool.submit(priority, move |job| {
+            monitor.job(job, doing);
+            let finished = work();
+            monitor.job(job, Doing::Waiting);
+            finished
         });
     }
 }

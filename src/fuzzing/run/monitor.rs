@@ -6,6 +6,17 @@ use super::usage::Usage;
 use crate::fuzzing::record::format::GenerationRow;
 use msf_solvers::evaluate::evaluation::Evaluated;
 
+/// What one job does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Doing {
+    /// None of the others. A step of the store is told with its candidate.
+    Waiting,
+    /// It evaluates a script or a template, or probes.
+    Searching,
+    /// It checks a suspect answer.
+    Checking,
+}
+
 /// Where a run stands.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Progress {
@@ -30,6 +41,8 @@ pub(crate) struct Progress {
     /// Lines that any script ever ran, 0 before generation 0 is over; none if nothing counts
     /// lines.
     pub lines: Option<u64>,
+    /// Blocks of the target's machine code that any script reached; none until any are counted.
+    pub blocks: Option<u64>,
     /// Scripts of the population that no other one dominates.
     pub front: u64,
     /// The part of all CPU time, the solvers' and our own, that solvers took so far: 0 to 1; none
@@ -50,8 +63,8 @@ pub(crate) struct Progress {
 
 /// Watches. All methods return quickly; they are called from several threads.
 pub(crate) trait Monitor: Sync {
-    /// A job begins or ends an evaluation.
-    fn job(&self, job: usize, is_evaluating: bool);
+    /// A job begins or ends something.
+    fn job(&self, job: usize, doing: Doing);
     /// An evaluation has ended.
     fn evaluated(&self, evaluated: &Evaluated, progress: &Progress);
     /// A generation is over.

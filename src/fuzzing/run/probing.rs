@@ -3,6 +3,7 @@
 
 use super::error::FuzzRunError;
 use super::jobs::{Finished, Jobs, Probed};
+use super::monitor::Doing;
 use super::running::FuzzRun;
 use super::setup::Setup;
 use crate::defects::oracle::OracleError;
@@ -31,7 +32,7 @@ impl<'a> FuzzRun<'a> {
         let settled = Settled::in_store(&self.store);
         let searched = self.searched_seconds();
         let halt = jobs.search_halt.clone();
-        jobs.pool.submit(Priority::Ordinary, move |_| {
+        jobs.submit(Priority::Ordinary, Doing::Searching, move || {
             let probing = Probing {
                 searched,
                 first_share,

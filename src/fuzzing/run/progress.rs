@@ -16,7 +16,18 @@ impl FuzzRun<'_> {
             self.folders.tally().unwrap_or_default();
         let members = self.state.population.iter().map(|member| member.known.evaluated.t_score);
         let standing = Progress {
-            generation: self.state.next_generation(),
+            generation: if self.setup.config.searches_only_templates() {
+                self.templates.generation
+            } else {
+                self.state.next_generation()
+            },
+            blocks: self
+                .state
+                .exploration
+                .history
+                .last()
+                .map(|row| row.blocks)
+                .filter(|_| self.setup.code.is_some()),
             defects,
             candidates,
             explained,

@@ -9,7 +9,7 @@ use super::setup::{Setup, Source};
 use super::state::State;
 use crate::fuzzing::record::format::{CheckpointRecord, EvaluationRow, MemberRecord};
 use crate::fuzzing::record::{Checkpoint, Recorder, TOLD};
-use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::canonical::{canonical_hash, hash_without_bound};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{self, ParseOptions};
 use msf_solvers::coverage::Archive;
@@ -132,7 +132,7 @@ fn member(
     let bred = record
         .bred_script(script.compacted())
         .ok_or_else(|| unfit("its fingerprint is not a number".to_owned()))?;
-    if canonical_hash(&bred.script) != bred.fingerprint {
+    if [canonical_hash, hash_without_bound].iter().all(|it| it(&bred.script) != bred.fingerprint) {
         return Err(unfit("its script does not match its fingerprint".to_owned()));
     }
     let known = known(Arc::new(bred), setup, recorder)?;

@@ -21,6 +21,8 @@ pub(crate) struct FuzzRun<'a> {
     pub(crate) setup: Setup<'a>,
     pub(crate) recorder: Recorder,
     pub(super) clock: Clock,
+    /// When this process last wrote the clock to its file.
+    pub(super) clock_saved: Option<Instant>,
     /// What earlier processes of the run took after their search: it counts to the budget.
     pub(super) afterwards: Duration,
     pub(crate) preset: Preset<'a>,
@@ -95,6 +97,7 @@ impl<'a> FuzzRun<'a> {
         let root = recorder.directory().root();
         FuzzRun {
             clock: Clock::after(recorder.spent()),
+            clock_saved: None,
             afterwards: Duration::try_from_secs_f64(recorder.afterwards().1).unwrap_or_default(),
             preset: Preset::of(&setup),
             state,

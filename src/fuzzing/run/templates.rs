@@ -33,7 +33,7 @@ const MOST_TOKENS: u64 = 150;
 #[serde(default)]
 pub(crate) struct Templates {
     /// The number of the next generation.
-    pub(super) generation: u32,
+    pub(crate) generation: u32,
     pub(crate) tried: u64,
     /// Those that were slow at some size.
     pub(crate) slow: u64,

@@ -1,15 +1,19 @@
 //! The run's thread waits for its jobs, and takes in whatever ends first.
 
+use std::time::{Duration, Instant};
+
 use super::error::FuzzRunError;
 use super::jobs::{Finished, Jobs};
 use super::running::{FuzzRun, Phase};
 use super::setup::Pace;
 use super::stopping::StopReason;
 
+const CLOCK_INTERVAL: Duration = Duration::from_secs(1);
+
 impl<'a> FuzzRun<'a> {
     /// Waits until one job ends. Some job must be unfinished.
     pub(super) fn take_result(&mut self, jobs: &Jobs<'_, 'a>) -> Result<(), FuzzRunError> {
-        match jobs.pool.wait() {
+        match self.wait_for_job(jobs)? {
             Finished::Evaluation(id, evaluation) => {
                 self.submitted.insert(id, Some(evaluation));
                 return Ok(());
@@ -21,6 +25,26 @@ impl<'a> FuzzRun<'a> {
             Finished::Suspect(among, checked) => self.finish_check(among, checked),
         }
         self.begin_examinations(jobs)
+    }
+
+    /// Each evaluation of a script records the time so far. A run without scripts must save it by
+    /// itself, also during a long step, or a kill would give it its budget again.
+    fn wait_for_job(&mut self, jobs: &Jobs<'_, 'a>) -> Result<Finished, FuzzRunError> {
+        if !self.setup.config.searches_only_templates() {
+            return Ok(jobs.pool.wait());
+        }
+
+        loop {
+            if self.clock_saved.is_none_or(|it| it.elapsed() >= CLOCK_INTERVAL) {
+                self.recorder.save_clock(self.clock.spent())?;
+                self.clock_saved = Some(Instant::now());
+                self.setup.monitor.usage(&self.usage());
+                self.setup.monitor.standing(&self.progress());
+            }
+            if let Some(finished) = jobs.pool.wait_at_most(CLOCK_INTERVAL) {
+                return Ok(finished);
+            }
+        }
     }
 
     /// Before a generation: learns from the steps that have ended, and begins further ones.

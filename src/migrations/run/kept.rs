@@ -11,7 +11,7 @@ use crate::fuzzing::record::{
     read_defects, read_population, read_summary, read_suspects, suspect_path,
 };
 use crate::fuzzing::run::FuzzRun;
-use msf_smt::smtlib::canonical::canonical_hash;
+use msf_smt::smtlib::canonical::hash_without_bound;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_support::storage::{RecordError, names, read_rows};
@@ -46,7 +46,8 @@ impl Kept {
             population.iter().filter_map(|(id, path)| Some((*id, in_file(path)?))).collect();
         let log = run.recorder.log();
         let is_sound = |(id, script): &(u32, Script)| {
-            log.contains(canonical_hash(script)) && log.agrees([(*id, canonical_hash(script))])
+            log.contains(hash_without_bound(script))
+                && log.agrees([(*id, hash_without_bound(script))])
         };
         let is_whole = read_summary(root).ok().flatten().is_some_and(|summary| {
             (summary.evaluations, summary.population) == (evaluations as u64, members.len() as u64)
@@ -61,7 +62,10 @@ impl Kept {
         scripts.extend(members.into_iter().map(|(_, script)| script));
         scripts.extend(run.state.population.iter().map(|member| member.bred().script.clone()));
         Ok(Kept {
-            scripts: scripts.into_iter().map(|script| (canonical_hash(&script), script)).collect(),
+            scripts: scripts
+                .into_iter()
+                .map(|script| (hash_without_bound(&script), script))
+                .collect(),
             survivors: is_whole.then(|| population.into_keys().collect()),
             front: if is_whole {
                 read_rows(&root.join(names::FRONT)).unwrap_or_default()

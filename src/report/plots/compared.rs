@@ -27,7 +27,7 @@ pub(in crate::report) fn figures(compared: &Compared) -> [Figure; 2] {
                   query lies on the dashed line of its solver's limit."
             .to_owned(),
         drawing: unless_empty(draw_scatter),
-        data: tabulate(&scored),
+        data: tabulate(compared, &scored),
     };
     let distribution = Figure {
         name: "cdf",
@@ -37,7 +37,7 @@ pub(in crate::report) fn figures(compared: &Compared) -> [Figure; 2] {
                   curve is the better one."
                 .to_owned(),
         drawing: unless_empty(draw_cdf),
-        data: tabulate(&scored),
+        data: tabulate(compared, &scored),
     };
     [scatter, distribution]
 }
@@ -92,11 +92,13 @@ fn draw_scatter(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
         chart.canvas.dot(dot, 1.9, Ink::Muted, 0.65);
     }
 
+    let remove_paths = compared.make_path_remover();
     for (row, times) in scored.iter().rev() {
         if let Some((shape, ink)) = choose_marker(row.outcome.verdict) {
             let runs = row.scored_runs().map(|it| it.both().map(Run::to_string));
             let [target, reference] = runs.unwrap_or_default();
-            let title = format!("{}: target {target}, reference {reference}", row.name);
+            let title =
+                format!("{}: target {target}, reference {reference}", remove_paths(&row.name));
             chart.marker(place(times), shape, 3.6, ink, &title);
         }
     }
@@ -107,7 +109,8 @@ fn draw_cdf(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
     let limit = compared.limit_seconds;
     let x = Axis::new("CPU time [s]", scale_times(compared, scored));
     let y = Axis::new("share solved [1]", Scale { layout: Layout::Linear, low: 0.0, high: 1.0 });
-    let legend = [0, 1].map(|side| line_entry(side, &compared.scores.both()[side].solver));
+    let solvers = compared.scores.both().map(|it| &*it.solver).map(compared.make_path_remover());
+    let legend = [0, 1].map(|side| line_entry(side, &solvers[side]));
 
     let chart = Chart::new(HALF, &x, &y, &legend);
     chart.vertical(limit, "");
@@ -120,9 +123,10 @@ fn draw_cdf(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
 }
 
 /// The time of an unsolved query is empty.
-fn tabulate(scored: &[Scored<'_>]) -> Data {
+fn tabulate(compared: &Compared, scored: &[Scored<'_>]) -> Data {
+    let remove_paths = compared.make_path_remover();
     Columns::of(scored)
-        .store("query", |(row, _)| &row.name)
+        .store("query", |(row, _)| remove_paths(&row.name))
         .store("verdict", |(row, _)| row.outcome.verdict)
         .store_some("target_seconds", |(_, times)| times.target)
         .store_some("reference_seconds", |(_, times)| times.reference)

@@ -18,7 +18,7 @@ pub(crate) fn write_executable(path: &Path, script: &str) {
 }
 
 /// A solver of this name whose answers are lines of the shell, which have the script in `$1`, and
-/// its profile.
+/// its profile. It may write into `folder` and the temporary ones, where tests count its runs.
 pub(crate) fn solver_that(folder: &Path, name: &str, does: &str) -> String {
     let program = folder.join(name);
     let version = "if [ \"$1\" = --version ]; then echo Mine 1.2.3; exit; fi";
@@ -26,8 +26,10 @@ pub(crate) fn solver_that(folder: &Path, name: &str, does: &str) -> String {
     format!(
         "[[solver]]\nname = \"{name}\"\nversion = \"1.2\"\n\
          source = {{ kind = \"path\", path = \"{}\" }}\nprobe = [\"--version\"]\n\
-         dialect = \"smtlib-2.6\"\n",
-        program.display()
+         dialect = \"smtlib-2.6\"\nwritable = [\"{}\", \"{}\"]\n",
+        program.display(),
+        folder.display(),
+        std::env::temp_dir().display()
     )
 }
 

@@ -32,22 +32,24 @@ pub fn used_symbols(script: &Script) -> FxHashSet<Symbol> {
 pub fn symbols_under(script: &Script, roots: impl Iterator<Item = TermId>) -> FxHashSet<Symbol> {
     let mut symbols = FxHashSet::default();
     for term in script.terms.subterms(roots) {
-        match script.terms.head(term) {
-            Head::Constant(name) | Head::Function(name) => {
-                symbols.insert(name);
-            }
-            Head::Verbatim(text) => {
-                symbols.insert(text);
-                // `(_ as-array f)` uses f.
-                symbols.extend(words_of(text).map(|(_, word)| word));
-            }
-            Head::Annotation(text) if text.as_str().contains("pattern") => {
-                symbols.extend(words_of(text).map(|(_, word)| word));
-            }
-            _ => {}
-        }
+        visit_symbols(script.terms.head(term), |name| _ = symbols.insert(name));
     }
     symbols
+}
+
+fn visit_symbols(head: Head, mut visit: impl FnMut(Symbol)) {
+    match head {
+        Head::Constant(name) | Head::Function(name) => visit(name),
+        Head::Verbatim(text) => {
+            visit(text);
+            // `(_ as-array f)` uses f.
+            words_of(text).for_each(|(_, word)| visit(word));
+        }
+        Head::Annotation(text) if text.as_str().contains("pattern") => {
+            words_of(text).for_each(|(_, word)| visit(word));
+        }
+        _ => {}
+    }
 }
 
 /// The symbols that stand without arguments in a script's terms: variables, and functions that are
@@ -172,7 +174,8 @@ pub fn drop_unused(script: &mut Script) {
     script.commands.retain(|command| match command {
         Command::Declare(declaration) => is_used(declaration.name),
         Command::Define(definition) => {
-            is_used(definition.name) || names_one_of(script_terms, definition.body, &used)
+            is_used(definition.name)
+                || list_named(script_terms, definition.body).any(|name| used.contains(&name))
         }
         Command::DefineRecursive(list) => list.iter().any(|each| is_used(each.name)),
         _ => true,
@@ -193,43 +196,40 @@ pub fn named_by_commands(script: &Script) -> impl Iterator<Item = &Definition> {
 }
 
 /// The symbols under `roots`, and under the bodies of the definitions that those need.
-fn symbols_with_definitions(script: &Script, mut roots: Vec<TermId>) -> FxHashSet<Symbol> {
-    let mut expanded: FxHashSet<Symbol> = FxHashSet::default();
-    loop {
-        let symbols = symbols_under(script, roots.iter().copied());
-        let before = roots.len();
-        for command in &script.commands {
-            match command {
-                Command::Define(each)
-                    if (symbols.contains(&each.name)
-                        || names_one_of(&script.terms, each.body, &symbols))
-                        && expanded.insert(each.name) =>
-                {
-                    roots.push(each.body);
-                }
-                Command::DefineRecursive(list)
-                    if list.iter().any(|each| symbols.contains(&each.name))
-                        && list.first().is_some_and(|first| expanded.insert(first.name)) =>
-                {
-                    roots.extend(list.iter().map(|each| each.body));
-                }
-                _ => {}
+fn symbols_with_definitions(script: &Script, mut waiting: Vec<TermId>) -> FxHashSet<Symbol> {
+    let terms = &script.terms;
+
+    // A name needs all definitions of its command, and so does a name that `:named` gives there.
+    let mut needs: FxHashMap<Symbol, Vec<&[Definition]>> = FxHashMap::default();
+    for definitions in script.commands.iter().map(Command::definitions) {
+        for each in definitions {
+            for name in list_named(terms, each.body).chain([each.name]) {
+                needs.entry(name).or_default().push(definitions);
             }
         }
-        if roots.len() == before {
-            return symbols;
-        }
     }
+
+    let mut symbols = FxHashSet::default();
+    let mut seen = vec![false; terms.len()];
+    while let Some(term) = waiting.pop() {
+        if std::mem::replace(&mut seen[term.0 as usize], true) {
+            continue;
+        }
+        waiting.extend_from_slice(terms.arguments(term));
+        visit_symbols(terms.head(term), |name| {
+            symbols.insert(name);
+            waiting.extend(needs.remove(&name).into_iter().flatten().flatten().map(|it| it.body));
+        });
+    }
+    symbols
 }
 
-/// Whether a term inside `body` has a name (`:named`) that is one of `symbols`.
-fn names_one_of(terms: &Terms, body: TermId, symbols: &FxHashSet<Symbol>) -> bool {
-    let annotations =
-        terms.subterms(std::iter::once(body)).filter_map(|term| match terms.head(term) {
-            Head::Annotation(text) => Some(text),
-            _ => None,
-        });
-    annotations.filter_map(|text| name_in(text.as_str())).any(|name| symbols.contains(&name))
+/// The names that `:named` gives to terms inside `body`.
+fn list_named(terms: &Terms, body: TermId) -> impl Iterator<Item = Symbol> {
+    terms.list_subterms(body).into_iter().filter_map(|term| match terms.head(term) {
+        Head::Annotation(text) => name_in(text.as_str()),
+        _ => None,
+    })
 }
 
 fn separates(character: char) -> bool {
@@ -385,6 +385,17 @@ mod tests {
         let mut script = read(&format!("(declare-const b Int)(define-fun other () Int b){needed}"));
         drop_unused(&mut script);
         assert_eq!(script.compacted(), read(needed));
+    }
+
+    #[test]
+    fn a_long_chain_of_definitions_is_kept_up_to_the_link_that_is_used() {
+        let link = |i: u32| format!("(define-fun d{} () Int (- d{i}))", i + 1);
+        let links: String = (0..5000).map(link).collect();
+        let mut script =
+            Script::read(&format!("(declare-const d0 Int){links}(assert (= d4000 0))"));
+
+        drop_unused(&mut script);
+        assert_eq!(script.commands.len(), 4002);
     }
 
     #[test]

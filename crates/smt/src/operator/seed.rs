@@ -240,21 +240,12 @@ pub fn rewrite(
     root: TermId,
     mut build: impl FnMut(&mut Terms, Parts<'_>) -> TermId,
 ) -> TermId {
-    let mut used = vec![false; root.0 as usize + 1];
-    terms.mark_used(std::iter::once(root), &mut used);
-    let mut results: Vec<TermId> = (0..=root.0).map(TermId).collect();
-    for index in (0..used.len()).filter(|&index| used[index]) {
-        let parts = terms.parts(TermId(index as u32));
-        let arguments: Vec<TermId> =
-            parts.arguments.iter().map(|argument| results[argument.0 as usize]).collect();
+    terms.map_upwards(root, |terms, term, arguments| {
+        let parts = terms.parts(term);
         let (words, binders) = (parts.words.to_vec(), parts.binders.to_vec());
         let Parts { head, sort, .. } = parts;
-        results[index] = build(
-            terms,
-            Parts { head, sort, arguments: &arguments, words: &words, binders: &binders },
-        );
-    }
-    results[root.0 as usize]
+        build(terms, Parts { head, sort, arguments, words: &words, binders: &binders })
+    })
 }
 
 /// Inserts commands where declarations go.

@@ -59,9 +59,11 @@ const QUESTIONS: f64 = 0.3;
 /// its `let`s share so much that they cannot be written out, or if a name has several meanings in
 /// it, one after the other.
 pub fn prepared(seed: &Script) -> Option<Script> {
+    // Without a `pop`, a second declaration is an overload, and both hold throughout.
+    let pops = seed.commands.iter().any(|command| matches!(command, Command::Pop(_)));
     let mut names = FxHashSet::default();
     let has_meanings = seed.commands.iter().any(|command| match command {
-        Command::Declare(declaration) => !names.insert(declaration.name),
+        Command::Declare(declaration) => !names.insert(declaration.name) && pops,
         Command::Define(definition) => !names.insert(definition.name),
         Command::Other(text) => text.as_str().starts_with("(reset"),
         _ => false,

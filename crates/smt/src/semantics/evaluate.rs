@@ -9,7 +9,7 @@ mod literal;
 mod quantifier;
 mod scope;
 mod step;
-mod symbols;
+pub(super) mod symbols;
 mod tabulate;
 pub(super) mod verbatim;
 
@@ -128,6 +128,9 @@ const MOST_BYTES: usize = 256 << 20;
 /// How deep quantifiers (and arrays that are given as functions) may nest: each takes room on the
 /// thread's stack.
 const DEEPEST_NESTING: u32 = 60;
+
+/// Free variables that decide where an outcome is kept. Each of n nested `let`s may have nearly n.
+const MOST_LOOKED_UP: usize = 16;
 
 impl<'a> Evaluator<'a> {
     /// An evaluator of the script's terms, with its definitions and named terms.
@@ -269,7 +272,12 @@ impl<'a> Evaluator<'a> {
             return Some(0);
         }
         let scopes = &self.context().scopes;
-        terms.free(term).try_fold(0, |deepest, (name, _)| Some(scopes.depth(name)?.max(deepest)))
+        let mut depths = terms.free(term).map(|(name, _)| scopes.depth(name));
+        let deepest =
+            depths.by_ref().take(MOST_LOOKED_UP).try_fold(0, |it, depth| Some(depth?.max(it)))?;
+
+        // The innermost scope is right for any term, but keeps it for the shortest time.
+        Some(if depths.next().is_some() { scopes.innermost() } else { deepest })
     }
 
     fn kept(&self, term: TermId, place: Option<u32>) -> Option<Outcome> {

@@ -16,6 +16,13 @@ use crate::smtlib::term::{TermId, Terms};
 /// `(lambda ((x S)) t)`.
 pub(super) const LAMBDA: &str = "lambda";
 
+/// The name under which an interpretation has one overload of a name. No symbol has a bar, so it
+/// is nobody else's.
+pub(super) fn name_overload(name: Symbol, parameters: &[Sort], result: Sort) -> Symbol {
+    let sorts: Vec<String> = parameters.iter().chain([&result]).map(Sort::to_string).collect();
+    Symbol::new(&format!("{name}|{}", sorts.join(" ")))
+}
+
 /// The operations whose value the standard leaves free at some arguments.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Debug)]
 pub enum Partial {

@@ -10,17 +10,25 @@ const SMALL: usize = 32;
 /// The bits of a decimal number, the most significant first; what exceeds the width falls away
 /// (modulo).
 pub(super) fn bits_of(digits: &str, width: u32) -> impl Iterator<Item = bool> + use<> {
+    // Most numbers fit one word, which takes no memory from the heap.
+    let small = digits.parse::<u64>().ok();
+
     // The least significant first.
-    let mut bits = vec![false; width as usize];
-    for digit in digits.bytes() {
-        let mut carry = u32::from(digit - b'0');
-        for bit in &mut bits {
-            carry += 10 * u32::from(*bit);
-            *bit = carry & 1 == 1;
-            carry >>= 1;
+    let mut words = Vec::new();
+    if small.is_none() {
+        words.resize(width.div_ceil(u64::BITS) as usize, 0_u64);
+        for digit in digits.bytes() {
+            let mut carry = u64::from(digit - b'0');
+            for word in &mut words {
+                (*word, carry) = word.carrying_mul(10, carry);
+            }
         }
     }
-    bits.into_iter().rev()
+
+    (0..width).rev().map(move |bit| match small {
+        Some(value) => value.unbounded_shr(bit) & 1 == 1,
+        None => (words[(bit / u64::BITS) as usize] >> (bit % u64::BITS)) & 1 == 1,
+    })
 }
 
 /// The value of a wide literal, if it is small: `(_ bv1 117)` is read at a glance, 117 binary

@@ -26,6 +26,10 @@ const MAXIMUM_INDIVIDUALISATIONS: usize = 64;
 /// too.
 const MAXIMUM_CANDIDATES: usize = 8;
 
+/// Refinement stops after so many visits of nodes. A chain of n equations needs n rounds, which
+/// would be quadratic.
+const MOST_VISITS: usize = 1 << 22;
+
 /// Marks a node that is no occurrence of a declared symbol.
 const NO_SYMBOL: u32 = u32::MAX;
 
@@ -33,7 +37,16 @@ const NO_SYMBOL: u32 = u32::MAX;
 /// symbols and up to the order of assertions between the same commands; different for all others,
 /// but for a chance of 2⁻¹²⁸. The same in every process with the same theories loaded.
 pub fn canonical_hash(script: &Script) -> u128 {
-    let mut labelling = Labelling::new(script);
+    hash_within(script, MOST_VISITS)
+}
+
+/// The fingerprint that stored formats up to 7 have. It differs only for very large scripts.
+pub fn hash_without_bound(script: &Script) -> u128 {
+    hash_within(script, usize::MAX)
+}
+
+fn hash_within(script: &Script, visits: usize) -> u128 {
+    let mut labelling = Labelling::new(script, visits);
     let colours = labelling.discrete();
     labelling.fingerprint(&colours)
 }
@@ -54,10 +67,11 @@ struct Labelling<'a> {
     /// Reused by every round: hashes of subterms, and hashes of the contexts they stand in.
     up: Vec<u64>,
     down: Vec<u64>,
+    visits_left: usize,
 }
 
 impl<'a> Labelling<'a> {
-    fn new(script: &'a Script) -> Self {
+    fn new(script: &'a Script, visits_left: usize) -> Self {
         let declarations: Vec<&Declaration> = script.declarations().collect();
         let numbers: FxHashMap<Symbol, u32> = declarations
             .iter()
@@ -81,6 +95,7 @@ impl<'a> Labelling<'a> {
             skeleton: Lanes::new(),
             up: vec![0; terms.len()],
             down: vec![0; terms.len()],
+            visits_left,
         };
         labelling.read_commands();
         labelling
@@ -137,7 +152,8 @@ impl<'a> Labelling<'a> {
             self.declarations.iter().map(|each| declaration_hash(each)).collect();
         self.refine(&mut colours);
         for step in 0..MAXIMUM_INDIVIDUALISATIONS.min(colours.len()) {
-            let Some(class) = self.smallest_tied_class(&colours) else { break };
+            let tied = self.smallest_tied_class(&colours).filter(|_| self.visits_left > 0);
+            let Some(class) = tied else { break };
             let best = class
                 .iter()
                 .take(MAXIMUM_CANDIDATES)
@@ -188,7 +204,8 @@ impl<'a> Labelling<'a> {
             }
             colours.copy_from_slice(&next);
             let refined = class_count(colours);
-            if refined <= classes {
+            self.visits_left = self.visits_left.saturating_sub(self.shapes.len());
+            if refined <= classes || self.visits_left == 0 {
                 return;
             }
             classes = refined;

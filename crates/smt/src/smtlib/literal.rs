@@ -4,6 +4,9 @@
 //! other backslash as it is; 2.5 (Z3 4.8.10, CVC4 1.6) reads C-style escapes; 2.0 is like 2.5 and
 //! also knows `\"`. A doubled quote is a quote in all of them. CVC4 1.6 alone reads `\u{41}` as
 //! `u{41}`; we read it as Z3 does, which is what its author meant.
+//!
+//! The standard has only ASCII in literals. Z3 reads any other character as its bytes in UTF-8, and
+//! cvc5 refuses it. So `"é"` is `"\u{c3}\u{a9}"`.
 
 use std::borrow::Cow;
 
@@ -15,13 +18,10 @@ pub const LARGEST_CODE_POINT: u32 = 0x2_FFFF;
 
 /// Appends the code points that a literal stands for. `source` is what stands between its outer
 /// quotes.
-///
-/// # Errors
-/// A character above [`LARGEST_CODE_POINT`].
-pub fn read(source: &str, dialect: Dialect, out: &mut Vec<u32>) -> Result<(), char> {
-    if source.is_ascii() && !source.contains(['\\', '"']) {
+pub fn read(source: &str, dialect: Dialect, out: &mut Vec<u32>) {
+    if !source.contains(['\\', '"']) {
         out.extend(source.bytes().map(u32::from));
-        return Ok(());
+        return;
     }
     let mut rest = source;
     while let Some(character) = rest.chars().next() {
@@ -33,13 +33,14 @@ pub fn read(source: &str, dialect: Dialect, out: &mut Vec<u32>) -> Result<(), ch
             '\\' => unicode_escape(rest).unwrap_or_else(|| c_escape(rest)),
             _ => (u32::from(character), character.len_utf8()),
         };
-        if code_point > LARGEST_CODE_POINT {
-            return Err(character);
+        let (read, unread) = rest.split_at(length);
+        if read.is_ascii() {
+            out.push(code_point);
+        } else {
+            out.extend(read.trim_start_matches('\\').bytes().map(u32::from));
         }
-        out.push(code_point);
-        rest = &rest[length..];
+        rest = unread;
     }
-    Ok(())
 }
 
 /// `\u{X}` of one to five digits, or `\uXXXX`: its code point and its length.
@@ -162,7 +163,8 @@ pub fn translate(text: &str, from: Dialect, to: Dialect) -> Result<Cow<'_, str>,
             // All dialects read the rest alike, raw line ends included, and what need not change
             // stays verbatim.
             let differs = body.contains(['\\', '"']) || !body.is_ascii();
-            if differs && read(body, from, &mut code_points).is_ok() {
+            if differs {
+                read(body, from, &mut code_points);
                 out.push_str(&text[copied..start]);
                 write(&code_points, to, &mut out)?;
                 copied = end;
@@ -187,7 +189,7 @@ mod tests {
 
     fn text(source: &str, dialect: Dialect) -> String {
         let mut out = Vec::new();
-        read(source, dialect, &mut out).unwrap();
+        read(source, dialect, &mut out);
         out.iter().map(|&code| char::from_u32(code).unwrap_or('?')).collect()
     }
 
@@ -228,8 +230,12 @@ mod tests {
     }
 
     #[test]
-    fn a_character_beyond_the_theory_is_refused() {
-        assert_eq!(read("a\u{E0001}", Dialect::SmtLib26, &mut Vec::new()), Err('\u{E0001}'));
+    fn a_character_beyond_ascii_is_its_bytes() {
+        for dialect in Dialect::ALL {
+            assert_eq!(text("é", dialect), "\u{c3}\u{a9}");
+            assert_eq!(text(r"é\u{e9}", dialect), "\u{c3}\u{a9}\u{e9}");
+        }
+        assert_eq!(text(r"\é", Dialect::SmtLib25), "\u{c3}\u{a9}");
     }
 
     #[test]
@@ -250,7 +256,7 @@ mod tests {
             let mut source = String::new();
             write(&code_points, dialect, &mut source).unwrap();
             let mut back = Vec::new();
-            read(&source[1..source.len() - 1], dialect, &mut back).unwrap();
+            read(&source[1..source.len() - 1], dialect, &mut back);
             assert_eq!(back, code_points, "{dialect}");
         }
         let mut out = String::new();

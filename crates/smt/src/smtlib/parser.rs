@@ -10,6 +10,7 @@ mod error;
 mod extension;
 mod function;
 mod identifier;
+mod known_sorts;
 mod matching;
 mod number;
 mod scope;
@@ -40,6 +41,7 @@ pub(crate) use number::is_of_reals;
 pub use unchecked::parse_keeping;
 
 use error::{Fault, Parsed};
+use known_sorts::KnownSorts;
 use scope::{Mark, NameId, Scope};
 use term::Frame;
 
@@ -142,6 +144,7 @@ struct Parser<'a> {
     /// `declare-datatypes` being read.
     bare_parametric: Vec<Symbol>,
     bit_vectors: FxHashMap<u32, Sort>,
+    known_sorts: KnownSorts,
     /// Names that were found to be solvers' own.
     extensions: FxHashSet<NameId>,
     // Buffers that are empty between uses.
@@ -180,6 +183,7 @@ impl<'a> Parser<'a> {
             named: Vec::new(),
             bare_parametric: Vec::new(),
             bit_vectors: FxHashMap::default(),
+            known_sorts: KnownSorts::default(),
             extensions: FxHashSet::default(),
             words: Vec::new(),
             sorts: Vec::new(),

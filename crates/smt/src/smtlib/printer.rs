@@ -1,10 +1,13 @@
 //! Prints scripts in each dialect: commands, declarations, sorts and symbols.
 
 mod error;
+mod overloads;
 mod spelling;
 mod term;
 
 use std::borrow::Cow;
+
+use rustc_hash::FxHashSet;
 
 use super::dialect::Dialect;
 use super::script::{Command, Declaration, Definition, Script};
@@ -93,6 +96,7 @@ pub fn print_into(
 ) -> Result<(), PrintError> {
     let mut printer = Printer::new(out, &script.terms, dialect);
     printer.declared = clashing_declarations(script);
+    printer.overloaded = overloads::find_overloaded(script);
     if script
         .commands
         .iter()
@@ -144,6 +148,8 @@ struct Printer<'a> {
     /// What the script declares although operators are spelled so: such an operator cannot be
     /// printed.
     declared: Vec<Symbol>,
+    /// The names that a solver can only read with their sorts.
+    overloaded: FxHashSet<Symbol>,
     /// The dialect of the names of sorts. A script's own `RegLan` keeps its name.
     sorts: Dialect,
     /// What of a term is still to be printed, innermost last.
@@ -157,6 +163,7 @@ impl<'a> Printer<'a> {
             terms,
             dialect,
             declared: Vec::new(),
+            overloaded: FxHashSet::default(),
             sorts: dialect,
             stack: Vec::with_capacity(32),
         }

@@ -9,6 +9,30 @@ use super::term::{Head, Parts, TermId, Terms};
 /// Operators that occur whatever a script is about.
 const CONNECTIVES: [&str; 8] = ["and", "or", "not", "=>", "xor", "=", "distinct", "ite"];
 
+/// How the names begin of the commands that are kept as text and add no constraint.
+const WITHOUT_CONSTRAINT: [&str; 20] = [
+    "set-",
+    "get-",
+    "declare-",
+    "define-sort",
+    "define-fun ",
+    "define-const",
+    "reset",
+    "exit",
+    "echo",
+    "eval",
+    "simplify",
+    "apply",
+    "display",
+    "labels",
+    "help",
+    "check-sat-using",
+    "minimize",
+    "maximize",
+    "assert-soft",
+    "find-synth",
+];
+
 /// A script: its commands in order, and the arena that their terms live in.
 #[derive(Clone, Debug, Default)]
 pub struct Script {
@@ -126,6 +150,11 @@ impl Command {
     /// assumptions do not check.
     pub fn is_unread_query(&self) -> bool {
         self.is_other("query") || (self.is_other("check-sat") && !self.has_tactic())
+    }
+
+    /// Whether we cannot tell what it does to the answers, as of Z3's `assert-not`.
+    pub fn is_unknown(&self) -> bool {
+        matches!(self, Command::Other(_)) && !WITHOUT_CONSTRAINT.iter().any(|it| self.is_other(it))
     }
 
     /// What the command sets `:global-declarations` to, if it sets that option: whether

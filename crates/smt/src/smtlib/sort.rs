@@ -1,11 +1,11 @@
 //! Sorts: a [`Sort`] is a copyable handle on an interned sort expression such as `Int` or
 //! `(Array Int (_ BitVec 8))`.
 
-use std::collections::HashMap;
 use std::fmt;
 use std::sync::LazyLock;
 
 use parking_lot::RwLock;
+use rustc_hash::FxHashMap;
 
 use super::symbol::Symbol;
 
@@ -29,7 +29,7 @@ struct Interned {
     expressions: Vec<&'static SortExpression>,
     /// How many names each sort has, written out.
     sizes: Vec<u32>,
-    handles: HashMap<&'static SortExpression, Sort>,
+    handles: FxHashMap<&'static SortExpression, Sort>,
 }
 
 /// The names of the sorts that have a constant handle, in the order of those handles.
@@ -40,7 +40,7 @@ const FUNCTION: &str = "->";
 
 static INTERNED: LazyLock<RwLock<Interned>> = LazyLock::new(|| {
     let mut interned =
-        Interned { expressions: Vec::new(), sizes: Vec::new(), handles: HashMap::new() };
+        Interned { expressions: Vec::new(), sizes: Vec::new(), handles: FxHashMap::default() };
     for name in BUILT_IN {
         interned.intern(SortExpression {
             name: Symbol::new(name),

@@ -2,7 +2,6 @@
 //! whole process.
 
 use std::cell::RefCell;
-use std::collections::HashSet;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::LazyLock;
@@ -50,8 +49,7 @@ impl std::borrow::Borrow<str> for Text {
 
 /// The process-wide table. Texts are leaked: searches use few distinct names, and a handle without
 /// a lifetime keeps terms copyable.
-static INTERNED: LazyLock<Mutex<HashSet<&'static Text>>> =
-    LazyLock::new(|| Mutex::new(HashSet::new()));
+static INTERNED: LazyLock<Mutex<FxHashSet<&'static Text>>> = LazyLock::new(Mutex::default);
 
 thread_local! {
     static SEEN: RefCell<FxHashSet<&'static Text>> = RefCell::new(FxHashSet::default());

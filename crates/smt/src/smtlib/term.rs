@@ -120,7 +120,7 @@ struct Node {
 }
 
 /// A node's parts as slices: what hash-consing compares, and what a new term is made from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Eq)]
 pub struct Parts<'a> {
     /// What stands at the head.
     pub head: Head,
@@ -134,12 +134,28 @@ pub struct Parts<'a> {
     pub binders: &'a [(Symbol, Sort)],
 }
 
+impl PartialEq for Parts<'_> {
+    #[inline]
+    fn eq(&self, other: &Self) -> bool {
+        // `==` on words calls `memcmp`, which is very slow on the dangling pointer of an empty
+        // slice where it uses AVX-512.
+        let has_no_words = self.words.is_empty() && other.words.is_empty();
+
+        self.head == other.head
+            && self.sort == other.sort
+            && self.arguments == other.arguments
+            && (has_no_words || self.words == other.words)
+            && self.binders == other.binders
+    }
+}
+
 impl<'a> Parts<'a> {
     /// Those of a term without words and binders.
     pub fn plain(head: Head, sort: Sort, arguments: &'a [TermId]) -> Self {
         Parts { head, sort, arguments, words: &[], binders: &[] }
     }
 
+    #[inline]
     fn hash(&self) -> u64 {
         let mut hasher = FxHasher::default();
         self.head.hash(&mut hasher);
@@ -313,6 +329,7 @@ impl Terms {
     }
 
     /// All parts of a term.
+    #[inline]
     pub fn parts(&self, term: TermId) -> Parts<'_> {
         parts_of(&self.nodes[term.0 as usize], &self.arguments, &self.words, &self.binders)
     }
@@ -323,6 +340,7 @@ impl Terms {
     }
 
     /// A term's sort.
+    #[inline]
     pub fn sort(&self, term: TermId) -> Sort {
         self.nodes[term.0 as usize].sort
     }
@@ -405,6 +423,7 @@ impl Terms {
     }
 }
 
+#[inline]
 fn parts_of<'a>(
     node: &Node,
     arguments: &'a [TermId],

@@ -3,6 +3,8 @@
 //! Arguments precede their terms in an arena, so every pass is a loop over ids, however deep a term
 //! nests.
 
+use std::collections::BinaryHeap;
+
 use super::term::{Parts, TermId, Terms};
 
 impl Terms {
@@ -53,6 +55,43 @@ impl Terms {
         (0..).zip(used).filter_map(|(index, used)| used.then_some(TermId(index)))
     }
 
+    /// The same for one term, in a time that does not depend on the rest of the arena. So it may
+    /// be called for each command.
+    pub fn list_subterms(&self, root: TermId) -> Vec<TermId> {
+        let mut found = Vec::new();
+        let mut waiting = BinaryHeap::from([root]);
+        while let Some(term) = waiting.pop() {
+            if found.last() != Some(&term) {
+                found.push(term);
+                waiting.extend(self.arguments(term));
+            }
+        }
+
+        found.reverse();
+        found
+    }
+
+    /// What `build` makes of `root`. It gets each distinct subterm, from the leaves up, with what
+    /// it has made of the arguments.
+    pub fn map_upwards(
+        &mut self,
+        root: TermId,
+        mut build: impl FnMut(&mut Terms, TermId, &[TermId]) -> TermId,
+    ) -> TermId {
+        let subterms = self.list_subterms(root);
+        let mut results: Vec<TermId> = Vec::with_capacity(subterms.len());
+        let mut arguments = Vec::new();
+
+        for &term in &subterms {
+            let result_of =
+                |argument: &TermId| results[subterms.partition_point(|it| it < argument)];
+            arguments.clear();
+            arguments.extend(self.arguments(term).iter().map(result_of));
+            results.push(build(self, term, &arguments));
+        }
+        results[subterms.len() - 1]
+    }
+
     /// For each term of the arena, the sum of `weight` over its subterms as it is written out: a
     /// shared one counts each time. Saturates.
     pub fn written_sums(&self, weight: impl Fn(Parts<'_>) -> usize) -> Vec<u64> {
@@ -73,27 +112,11 @@ impl Terms {
         root: TermId,
         mut replace: impl FnMut(&mut Terms, TermId) -> Option<TermId>,
     ) -> TermId {
-        let mut used = vec![false; root.0 as usize + 1];
-        self.mark_used(std::iter::once(root), &mut used);
-        let mut results: Vec<TermId> = (0..=root.0).map(TermId).collect();
-        let mut arguments = Vec::new();
-        for index in 0..used.len() {
-            if !used[index] {
-                continue;
-            }
-            let term = TermId(index as u32);
-            if let Some(replacement) = replace(self, term) {
-                results[index] = replacement;
-                continue;
-            }
-            arguments.clear();
-            arguments
-                .extend(self.arguments(term).iter().map(|argument| results[argument.0 as usize]));
-            if arguments != self.arguments(term) {
-                results[index] = self.with_arguments(term, &arguments);
-            }
-        }
-        results[root.0 as usize]
+        self.map_upwards(root, |terms, term, arguments| match replace(terms, term) {
+            Some(replacement) => replacement,
+            None if arguments == terms.arguments(term) => term,
+            None => terms.with_arguments(term, arguments),
+        })
     }
 }
 
@@ -118,6 +141,16 @@ mod tests {
         let result = terms.substitute(changed, |_, term| (term == one).then_some(three));
         assert_eq!(terms.arguments(result), &[three, kept]);
         assert_eq!(terms.substitute(kept, |_, term| (term == one).then_some(three)), kept);
+    }
+
+    #[test]
+    fn a_shared_subterm_is_listed_once_and_before_its_terms() {
+        let mut terms = Terms::new();
+        let [one, _, three] = [1, 2, 3].map(|it| terms.numeral(it));
+        let inner = pair(&mut terms, three, one);
+        let root = pair(&mut terms, one, inner);
+
+        assert_eq!(terms.list_subterms(root), [one, three, inner, root]);
     }
 
     #[test]

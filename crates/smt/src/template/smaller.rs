@@ -1,5 +1,7 @@
 //! The steps of a template's reduction.
 
+use rustc_hash::FxHashSet;
+
 use super::Template;
 use super::tree::Span;
 use super::word::{Part, Word, put_within};
@@ -28,8 +30,9 @@ impl Template {
     /// Whether they are scripts is not checked.
     pub(super) fn edits(&self) -> Vec<Template> {
         let mut edits = self.without_loops();
-        for span in self.descend(self.commands()) {
-            edits.push(self.replaced(&span, Vec::new()));
+        let needed = self.list_needed_words();
+        for span in self.descend(self.commands()).iter().filter(|it| !needed.contains(it)) {
+            edits.push(self.replaced(span, Vec::new()));
         }
 
         for term in self.terms() {
@@ -37,6 +40,14 @@ impl Template {
             edits.extend(self.with_leaf(&term));
         }
         edits.into_iter().map(Template::without_unused_declarations).collect()
+    }
+
+    /// The words of commands themselves, and the operators of terms. Without one, a text may be
+    /// what only Z3 and our parser read: `(declare-sort U)`, `(push)`, or `(a i)` for a `select`.
+    fn list_needed_words(&self) -> FxHashSet<Span> {
+        let of_commands = self.commands().into_iter().flat_map(|it| self.items(&it));
+        let operators = self.terms().into_iter().filter_map(|it| self.items(&it).first().cloned());
+        of_commands.chain(operators).filter(|it| it.len() == 1).collect()
     }
 
     /// What every step of a reduction lowers.

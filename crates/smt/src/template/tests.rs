@@ -223,3 +223,22 @@ proptest! {
         prop_assert_eq!(serde_json::from_str::<Template>(&json).expect("a template"), template);
     }
 }
+
+#[test]
+fn no_step_of_a_reduction_gives_what_only_z3_reads() {
+    let reads = each(30, |i| format!("(assert (= u (select a {i})))"));
+    let text = format!(
+        "(declare-sort U 0)(declare-const u U)(declare-const a (Array Int U))(push 1){reads}\
+         (check-sat)"
+    );
+    let (template, _) = Template::find_in(&Script::read(&text)).swap_remove(0);
+
+    let simpler = template.simpler();
+    assert!(!simpler.is_empty());
+    for text in simpler.iter().filter_map(|it| it.text(3)) {
+        assert!(
+            !["(declare-sort U)", "(push)", "(a "].iter().any(|it| text.contains(it)),
+            "{text}"
+        );
+    }
+}

@@ -8,7 +8,8 @@ use crate::smtlib::lexer::{Lexer, TokenKind, line_and_column};
 use crate::smtlib::parser::{ParseError, detect};
 use msf_support::note;
 
-const SAVE_AS_UTF_8: &str = "save the file as UTF-8 (a compressed one must end in .gz or .zst)";
+const SAVE_AS_UTF_8: &str =
+    "save the file as UTF-8 (a compressed one must end in .gz, .xz or .zst)";
 
 /// What a character is a part of.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -32,6 +33,11 @@ pub(super) fn check(
     syntax: Syntax,
     damaged: Option<&str>,
 ) -> Result<(), ParseError> {
+    // Without a branch for each byte, the compiler tests many at once.
+    if text.bytes().fold(true, |all, it| all & matches!(it, b' '..=b'~' | b'\n' | b'\t')) {
+        return Ok(());
+    }
+
     let mut unusual = text.char_indices().filter(|&(at, it)| !is_plain(text, at, it)).peekable();
     if unusual.peek().is_none() {
         return Ok(());
@@ -59,9 +65,8 @@ pub(super) fn check(
         if region == Region::Literal && !character.is_ascii() && !has_warned {
             has_warned = true;
             note::warn_once(&format!(
-                "{file}:{}: a string literal has the non-ASCII character {character:?}. It is \
-                 passed on as {}, which can change the script's meaning: Z3 reads such a file byte \
-                 by byte, and cvc5 refuses it",
+                "{file}:{}: a string literal has the non-ASCII character {character:?}. Each \
+                 solver gets its bytes, as Z3 would read them; write {} for one character",
                 line_and_column(text, at).0,
                 character.escape_unicode()
             ));

@@ -1,15 +1,21 @@
 //! A log: several scripts in one file, separated by `(exit)`. `FILE:LINE` names the script that
 //! begins in that line, wherever a path names a script.
 
+use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::fmt;
 use std::ops::Range;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
+use memchr::memmem;
+
 use crate::smtlib::lexer::line_and_column;
 use crate::smtlib::outline::{WrittenCommand, find_commands};
 use crate::smtlib::parser::{ParseError, ParseOptions, parse};
+
+/// The most scripts of a log. Each gets a row in the results, which stay in memory.
+pub(super) const MOST_SCRIPTS: usize = 100_000;
 
 /// How the names of the commands begin that give a solver something to do.
 const QUESTIONS: [&str; 11] = [
@@ -25,6 +31,9 @@ const QUESTIONS: [&str; 11] = [
     "get-consequences",
     "get-implied",
 ];
+
+/// Options that only decide what is printed. KLEE sets the first in only some scripts of a log.
+const OPTIONS_OF_PRINTING: [&str; 2] = [":produce-models", ":print-success"];
 
 /// A place in a file, counted from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -68,6 +77,27 @@ impl Entry {
         path.push(format!(":{}", self.start));
         path.into()
     }
+}
+
+/// Refuses a log of more than [`MOST_SCRIPTS`]. To be quick, it takes the text as it stands, so an
+/// `(exit)` in a comment counts too.
+pub(super) fn check_length(text: &str, file: &str) -> Result<(), ParseError> {
+    let is_command = |&at: &usize| {
+        text[..at].trim_end().ends_with('(')
+            && text[at + "exit".len()..].trim_start().starts_with(')')
+    };
+    let mut exits = memmem::find_iter(text.as_bytes(), "exit").filter(is_command);
+    let Some(surplus) = exits.nth(MOST_SCRIPTS) else { return Ok(()) };
+
+    let (line, column) = line_and_column(text, surplus);
+    Err(ParseError {
+        file: file.to_owned(),
+        line,
+        column,
+        found: "the end of one script too many".to_owned(),
+        expected: format!("a log of at most {MOST_SCRIPTS} scripts"),
+        help: Some("split the file after an (exit) above this line".to_owned()),
+    })
 }
 
 /// The scripts of a log that ask anything. There are none if the text is one script.
@@ -131,7 +161,7 @@ pub fn count_unreached(text: &str) -> usize {
 
 /// Most scripts end at their `(exit)`, and this saves lexing those.
 fn may_ask_after_exit(text: &str) -> bool {
-    let rest = text.split_once("exit").map_or("", |(_, rest)| rest);
+    let rest = memmem::find(text.as_bytes(), b"exit").map_or("", |at| &text[at..]);
     QUESTIONS.iter().any(|it| rest.contains(it))
 }
 
@@ -183,6 +213,32 @@ pub fn join(text: &str, entries: &[Entry]) -> String {
         end = exit.bytes.end;
     }
     joined + &text[end..]
+}
+
+/// The first script that would inherit an option in the joined log, and that option. Z3's `(reset)`
+/// keeps options, so a script is only safe if it sets each earlier one anew before it asks.
+pub fn find_inherited_option<'a>(text: &'a str, entries: &[Entry]) -> Option<(Position, &'a str)> {
+    let commands = find_commands_of_log(&text[..entries.last()?.bytes.end]);
+    let name_option = |command: &WrittenCommand<'_>| {
+        let mut words = text[command.bytes.clone()].split_whitespace();
+        let option = words.find(|it| command.is("set-option") && it.starts_with(':'));
+        option.filter(|it| !OPTIONS_OF_PRINTING.contains(it))
+    };
+
+    let mut earlier = BTreeSet::new();
+    let mut seen = 0;
+    for entry in entries {
+        let first = commands.partition_point(|it| it.bytes.start < entry.bytes.start);
+        earlier.extend(commands[seen..first].iter().filter_map(name_option));
+        seen = first;
+
+        let opening = commands[first..].iter().take_while(|it| !may_ask(it));
+        let own: BTreeSet<&str> = opening.filter_map(name_option).collect();
+        if let Some(option) = earlier.difference(&own).next() {
+            return Some((entry.start, option));
+        }
+    }
+    None
 }
 
 /// The text as one script, whether it is a log or not. It is public for its fuzz target.
@@ -267,6 +323,21 @@ mod tests {
     fn a_joined_log_forgets_each_script_and_keeps_its_lines() {
         let log = format!("{SCRIPT}\n(exit)\n{SCRIPT}\n(exit)\n");
         assert_eq!(join(&log, &split(&log)), format!("{SCRIPT}\n(reset)\n{SCRIPT}\n(exit)\n"));
+    }
+
+    #[test]
+    fn a_script_inherits_the_options_that_it_does_not_set_anew() {
+        let limited = format!("(set-option :rlimit 1){SCRIPT}");
+        let printing = format!("(set-option :produce-models true){SCRIPT}");
+        let inherited = |scripts: [&str; 2]| {
+            let log = scripts.join("(exit)\n");
+            find_inherited_option(&log, &split(&log)).map(|(at, it)| format!("{at} {it}"))
+        };
+
+        assert_eq!(inherited([&limited, SCRIPT]).as_deref(), Some("2 :rlimit"));
+        assert_eq!(inherited([&limited, &limited]), None);
+        assert_eq!(inherited([SCRIPT, &limited]), None);
+        assert_eq!(inherited([&printing, SCRIPT]), None);
     }
 
     #[test]

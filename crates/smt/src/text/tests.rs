@@ -4,6 +4,12 @@ use super::*;
 
 const CLEAN: &str = "; café\n(assert (= s \"a;\r\u{a0}b\"))\n(check-sat)\n";
 
+/// `(check-sat)` and a line end, as liblzma compresses them.
+const XZ: &[u8] = b"\
+    \xfd\x37\x7a\x58\x5a\x00\x00\x04\xe6\xd6\xb4\x46\x02\x00\x21\x01\x16\x00\x00\x00\x74\x2f\xe5\
+    \xa3\x01\x00\x0b\x28\x63\x68\x65\x63\x6b\x2d\x73\x61\x74\x29\x0a\x00\x6e\xc4\xcf\xb4\x89\x33\
+    \xd8\xa6\x00\x01\x24\x0c\xa6\x18\xd8\xd8\x1f\xb6\xf3\x7d\x01\x00\x00\x00\x00\x04\x59\x5a";
+
 fn read(file: &str, bytes: &[u8]) -> Result<String, String> {
     let syntax = if file == "settings" { Syntax::Settings } else { Syntax::SmtLib };
     let bytes = read_bytes(Path::new(file), bytes).map_err(|it| it.to_string())?;
@@ -36,6 +42,31 @@ fn every_saved_form_gives_the_clean_text() {
         assert_eq!(read("f.GZ", &gzip(&form)).as_deref(), Ok(CLEAN));
         assert_eq!(read("f.zst", &zstd::encode_all(&form[..], 1).unwrap()).as_deref(), Ok(CLEAN));
     }
+}
+
+#[test]
+fn all_streams_of_an_xz_file_are_read() {
+    assert_eq!(read("f.xz", &XZ.repeat(2)), Ok("(check-sat)\n".repeat(2)));
+}
+
+#[test]
+fn a_large_file_is_refused_unread_and_an_endless_stream_at_the_limit() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    file.as_file().set_len(MOST_BYTES + 1).unwrap();
+
+    let of_file = read_bytes(file.path(), io::empty());
+    let of_stream = read_bytes(Path::new("-"), io::repeat(b' '));
+    for refusal in [of_file, of_stream] {
+        assert!(refusal.is_err_and(|it| it.to_string().contains("256 MiB")));
+    }
+}
+
+#[test]
+fn a_log_is_refused_at_its_first_script_beyond_the_limit() {
+    let log = "(check-sat)( exit ) ; exit\n".repeat(log::MOST_SCRIPTS);
+
+    assert!(read("f", log.as_bytes()).is_ok());
+    assert_refused("f", (log + "(exit)").as_bytes(), "f:100001:2: found the end of one script");
 }
 
 #[test]
@@ -93,7 +124,7 @@ fn wide_encodings_are_never_guessed() {
 
 #[test]
 fn a_refusal_names_its_cause() {
-    let blanks = io::repeat(b' ').take((compression::MOST_MEBIBYTES << 20) + 1);
+    let blanks = io::repeat(b' ').take(MOST_BYTES + 1);
     let too_large = zstd::encode_all(blanks, 1).unwrap();
 
     for (file, bytes, cause) in [
@@ -104,6 +135,8 @@ fn a_refusal_names_its_cause() {
         ("f", &gzip(CLEAN.as_bytes()), "must end in .gz"),
         ("f.gz", CLEAN.as_bytes(), "not compressed as its name says"),
         ("f.gz", &gzip(CLEAN.as_bytes())[..20], "cut off"),
+        ("f.xz", CLEAN.as_bytes(), "not compressed as its name says"),
+        ("f.xz", &XZ[..XZ.len() - 1], "cut off"),
         ("f.zst", &too_large, "256 MiB"),
     ] {
         assert_refused(file, bytes, cause);

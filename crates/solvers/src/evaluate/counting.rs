@@ -41,7 +41,7 @@ impl<'a> Counting<'a> {
         let map = &*instrumented.map;
         if instrumented.counters == CounterSource::DataFiles {
             let folder = Scratch::on_disk()?;
-            options.environment.push(("GCOV_PREFIX".into(), folder.path().into()));
+            options.data_folder = Some(folder.path().to_owned());
             options.graceful.get_or_insert(LAST_CALL);
             return Ok(Counting { map, storage: CounterStorage::Files(folder) });
         }

@@ -213,7 +213,7 @@ fn names_come_from_a_run_with_a_quarter_of_the_soft_limit() {
         folder.path(),
         "plain",
         &format!("echo \"$*\" >'{}'; echo sat", arguments.display()),
-        "",
+        "writable = [\".\"]",
     );
     let observe = Observe { soft_limit: Some(400), ..traces() };
     let observed = observe.names(&script(""), &plain, &Interrupt::new()).expect("it runs");

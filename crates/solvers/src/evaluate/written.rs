@@ -2,6 +2,7 @@
 //! it cannot decide.
 
 use crate::solver::answer::Answer;
+use crate::solver::file_options;
 use crate::solver::installed::Solver;
 use crate::solver::profile::Version;
 use msf_smt::operator::seed::{change_terms, rewrite};
@@ -53,7 +54,8 @@ pub fn undecided_operator(script: &Script, solver: &Solver) -> Option<&'static s
 
 /// The script as `solver` is given it; `None` if that is the script itself.
 pub fn adapted(script: &Script, solver: &Solver) -> Option<Script> {
-    let known = with_known_commands(script, solver);
+    let confined = without_file_options(script);
+    let known = with_known_commands(confined.as_ref().unwrap_or(script), solver).or(confined);
     let known = with_needed_logic(known.as_ref().unwrap_or(script), solver).or(known);
     if solver.profile.dialect == Dialect::SmtLib26 {
         return with_standard_conversions(known.as_ref().unwrap_or(script), solver).or(known);
@@ -128,6 +130,15 @@ pub fn with_needed_logic(script: &Script, solver: &Solver) -> Option<Script> {
         solver.label(),
         script.logic()?.as_str()
     ));
+    Some(script)
+}
+
+/// `None` if no option of the script names a path.
+fn without_file_options(script: &Script) -> Option<Script> {
+    let (script, keywords) = file_options::remove_from(script)?;
+    for keyword in keywords {
+        note::on_script(&format!("{keyword} names a path, so solvers run without it"));
+    }
     Some(script)
 }
 

@@ -50,14 +50,6 @@ pub struct Watching<'a> {
     pub sampling: Option<Sampling<'a>>,
 }
 
-impl Task<'_> {
-    fn scratch(&self) -> Result<Scratch, ProcessError> {
-        let mut scratch = Scratch::new()?;
-        scratch.write(SCRIPT, self.script.as_bytes())?;
-        Ok(scratch)
-    }
-}
-
 /// Starts a process for each run.
 #[derive(Debug)]
 pub(super) struct NewProcess;
@@ -69,7 +61,9 @@ impl Executor for NewProcess {
         limits: &Limits,
         interrupt: &Interrupt,
     ) -> Result<Run, ProcessError> {
-        let scratch = task.scratch()?;
+        let mut scratch = Scratch::new()?;
+        scratch.write(SCRIPT, task.script.as_bytes())?;
+
         let mut command = task.command.in_folder(scratch.path());
         // Z3 5.1 takes any argument with a slash for the script, so a link leads to the trace's
         // pipe.

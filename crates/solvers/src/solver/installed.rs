@@ -10,7 +10,7 @@ use std::os::fd::{OwnedFd, RawFd};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-pub use demands::SAFE_MODE;
+pub use demands::{SAFE_MODE, needs_expert_arrays};
 pub use same_file::is_same_file;
 
 use super::answer::Answer;
@@ -63,6 +63,8 @@ pub struct RunOptions {
     pub inherited: Vec<(RawFd, OwnedFd)>,
     /// Further variables.
     pub environment: Vec<(OsString, OsString)>,
+    /// Where an instrumented solver writes its `.gcda` files, if they must outlive the run.
+    pub data_folder: Option<PathBuf>,
     /// How a limit ends the run, if not by `SIGKILL` at once ([`Command::graceful`]).
     pub graceful: Option<(super::process::Signal, std::time::Duration)>,
 }
@@ -80,6 +82,7 @@ impl RunOptions {
             trace,
             inherited,
             environment,
+            data_folder,
             graceful,
         } = self;
         (trace.is_none() && inherited.is_empty()).then(|| RunOptions {
@@ -91,6 +94,7 @@ impl RunOptions {
             trace: None,
             inherited: Vec::new(),
             environment: environment.clone(),
+            data_folder: data_folder.clone(),
             graceful: *graceful,
         })
     }
@@ -205,6 +209,7 @@ impl Solver {
             trace,
             inherited,
             environment,
+            data_folder,
             graceful,
         } = options;
         let Profile {
@@ -245,8 +250,11 @@ impl Solver {
         if !self.libraries.is_empty() {
             command = command.env("LD_LIBRARY_PATH", super::provision::join(&self.libraries));
         }
+        if let Some(folder) = &data_folder {
+            command = command.env("GCOV_PREFIX", folder);
+        }
         command.environment.extend(environment);
-        command
+        command.confine(self.profile.writable.iter().cloned().chain(data_folder))
     }
 
     /// Solves the script `text`, which is in this solver's dialect.

@@ -12,4 +12,5 @@ pub mod settings;
 pub mod statistics;
 pub mod tactic;
 pub mod executor;
+pub mod file_options;
 pub(crate) mod gcc;

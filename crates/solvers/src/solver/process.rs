@@ -15,6 +15,7 @@ mod capture;
 mod cgroup;
 mod clone;
 mod command;
+mod confinement;
 mod folder;
 mod forked;
 mod group;

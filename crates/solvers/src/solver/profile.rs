@@ -143,6 +143,9 @@ pub struct Profile {
     /// Arguments of every run.
     #[serde(default)]
     pub arguments: Vec<String>,
+    /// Folders in which it may write beside its scratch folder, as a wrapper may need to.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub writable: Vec<PathBuf>,
     /// Arguments that set the random seed, `{seed}`.
     #[serde(default)]
     pub seed: Vec<String>,

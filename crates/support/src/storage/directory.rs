@@ -71,6 +71,8 @@ pub mod names {
     /// A simple script for each block that was reached.
     pub const CORPUS: &str = "corpus.json";
     pub const TEMPLATES: &str = "templates.json";
+    /// The time that a search of only templates has used.
+    pub const CLOCK: &str = "clock.json";
     /// What `report` and scripts read.
     pub const SUMMARY: &str = "summary.json";
     /// What a replay needs.
@@ -126,6 +128,12 @@ impl RunDirectory {
             Err(_) if root.exists() => return Err(RecordError::Exists { path: root.to_owned() }),
             Err(source) => return Err(RecordError::Read { path: root.to_owned(), source }),
         };
+        // A run begins with its lock. Without one, a folder such as `population/` is the user's.
+        let was_begun = || root.join(names::LOCK).exists();
+        let is_empty = |name: &std::ffi::OsStr| {
+            std::fs::read_dir(root.join(name)).is_ok_and(|it| it.count() == 0)
+        };
+
         for entry in entries {
             let name = entry.map_err(RecordError::read(root))?.file_name();
             let is_of = |own: &str| name == own || is_unfinished(&name, own);
@@ -134,7 +142,7 @@ impl RunDirectory {
             let left_behind = FOLDERS.iter().chain(&before).any(|own| is_of(own))
                 || (is_of(names::STORE) && root.join(names::LOG).exists())
                 || (is_of(names::CONFIG) && !root.join(names::CONFIG).exists());
-            if !left_behind {
+            if !(left_behind && (was_begun() || is_empty(&name))) {
                 return Err(RecordError::Exists { path: root.to_owned() });
             }
         }
@@ -257,6 +265,16 @@ mod tests {
         std::fs::write(folder.path().join("thesis.tex"), "x").unwrap();
         assert!(matches!(RunDirectory::create(folder.path()), Err(RecordError::Exists { .. })));
         assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
+    }
+
+    #[test]
+    fn a_users_folder_with_one_of_our_names_is_not_taken() {
+        let folder = tempfile::tempdir().unwrap();
+        std::fs::create_dir(folder.path().join(names::POPULATION)).unwrap();
+        assert!(RunDirectory::check_free(folder.path()).is_ok());
+
+        std::fs::write(folder.path().join("population/cities.csv"), "x").unwrap();
+        assert!(RunDirectory::check_free(folder.path()).is_err());
     }
 
     #[test]

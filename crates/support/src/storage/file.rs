@@ -7,13 +7,13 @@ use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
 use atomic_write_file::AtomicWriteFile;
-use atomic_write_file::unix::OpenOptionsExt as _;
 
 use super::error::RecordError;
 use crate::failure::NotWritten;
 
 /// Replaces a file as a whole: a reader, and whoever comes after a crash, sees the old content or
-/// the new, never a part.
+/// the new, never a part. The file keeps its mode. A link, device or pipe stays what it is, and is
+/// written in place.
 ///
 /// # Errors
 /// [`RecordError::Write`]; the old content stays.
@@ -23,7 +23,11 @@ pub fn write_atomically(path: &Path, content: &[u8]) -> Result<(), RecordError> 
 
 /// The same, for a caller with errors of its own.
 pub fn replace(path: &Path, content: &[u8]) -> std::io::Result<()> {
-    let mut file = begin_replacement(path)?;
+    if is_special(path) {
+        return std::fs::write(path, content);
+    }
+
+    let mut file = AtomicWriteFile::open(path)?;
     file.write_all(content)?;
     file.commit()
 }
@@ -31,16 +35,25 @@ pub fn replace(path: &Path, content: &[u8]) -> std::io::Result<()> {
 /// Whether [`write_atomically`] can replace this file: for a verb that writes it only after a long
 /// time.
 pub fn can_write(path: &Path) -> Result<(), RecordError> {
-    begin_replacement(path).and_then(AtomicWriteFile::discard).map_err(RecordError::write(path))
+    let tried = if !is_special(path) {
+        AtomicWriteFile::open(path).and_then(AtomicWriteFile::discard)
+    } else if is_stream(path) || !path.exists() {
+        // The reader of a pipe would take the try for the whole result.
+        Ok(())
+    } else {
+        OpenOptions::new().write(true).open(path).map(drop)
+    };
+    tried.map_err(RecordError::write(path))
 }
 
-fn begin_replacement(path: &Path) -> std::io::Result<AtomicWriteFile> {
-    if path.is_dir() {
-        return Err(std::io::ErrorKind::IsADirectory.into());
-    }
+/// Whether something other than a plain file has this name.
+fn is_special(path: &Path) -> bool {
+    path.symlink_metadata().is_ok_and(|it| !it.is_file())
+}
 
-    // In place of a link, the file would inherit the link's mode, which lets everybody write.
-    AtomicWriteFile::options().preserve_mode(false).preserve_owner(false).open(path)
+/// Whether `path` leads to a device or pipe, where a second write does not replace the first.
+pub fn is_stream(path: &Path) -> bool {
+    path.metadata().is_ok_and(|it| !it.is_file() && !it.is_dir())
 }
 
 /// Whether `name` is what a process left that was killed while it wrote the file `intended`:
@@ -49,13 +62,6 @@ pub fn is_unfinished(name: &OsStr, intended: &str) -> bool {
     let name = name.to_string_lossy();
     let random = name.strip_prefix(&format!(".{intended}."));
     random.is_some_and(|it| it.len() == 6) || name.strip_suffix(".new") == Some(intended)
-}
-
-/// Writes a file and waits until its content is on the disk.
-pub fn write_synced(path: &Path, content: &[u8]) -> std::io::Result<()> {
-    let mut file = File::create(path)?;
-    file.write_all(content)?;
-    file.sync_all()
 }
 
 /// A file that only grows. Every append is one unbuffered write; one that fails is taken back.
@@ -174,9 +180,31 @@ mod tests {
     }
 
     #[test]
+    fn a_link_and_a_mode_are_kept() {
+        use std::os::unix::fs::{PermissionsExt, symlink};
+
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("private");
+        let link = folder.path().join("link");
+        symlink("private", &link).unwrap();
+        write_atomically(&link, b"first").unwrap();
+        std::fs::set_permissions(&file, PermissionsExt::from_mode(0o600)).unwrap();
+
+        for (path, content) in [(&file, "by its name"), (&link, "linked")] {
+            can_write(path).unwrap();
+            write_atomically(path, content.as_bytes()).unwrap();
+
+            assert_eq!(std::fs::read_to_string(&file).unwrap(), content);
+            assert_eq!(file.metadata().unwrap().permissions().mode() & 0o777, 0o600);
+            assert!(link.is_symlink());
+        }
+        assert!(can_write(folder.path()).is_err());
+    }
+
+    #[test]
     fn what_a_killed_writer_leaves_is_recognised() {
         let folder = tempfile::tempdir().unwrap();
-        let _unfinished = begin_replacement(&folder.path().join("format")).unwrap();
+        let _unfinished = AtomicWriteFile::open(folder.path().join("format")).unwrap();
         let left = std::fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().file_name();
 
         assert!(is_unfinished(&left, "format"));

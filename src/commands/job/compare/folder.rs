@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 use super::CompareRequest;
 use super::solvers::Build;
 use crate::commands::job::input::read_unchanged;
-use crate::commands::job::place::is_same;
+use crate::commands::job::place::{check_folder, is_same};
 use crate::defects::compare::{Compared, Pair, RUNS, Run, SavedLog, Verdict};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Stopped;
@@ -55,13 +55,7 @@ pub(super) fn check(request: &CompareRequest) -> anyhow::Result<()> {
     let is_ours = |name: &std::ffi::OsStr| {
         version::is_own(name) || name == names::LOCK || is_unfinished(name, RUNS)
     };
-    let is_empty =
-        fs::read_dir(out).into_iter().flatten().flatten().all(|it| is_ours(&it.file_name()));
-    ensure!(
-        is_empty || holds_comparison(out),
-        "{} is not empty and does not hold a comparison: choose a new folder for --out",
-        out.display()
-    );
+    check_folder(out, "a comparison", holds_comparison(out), is_ours)?;
 
     for path in &request.known {
         fs::metadata(path).with_context(|| format!("cannot read --known {}", path.display()))?;

@@ -7,6 +7,9 @@ use crate::defects::growth::{Demand, Growing, SolverTimer, recognise};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::{Source, Thresholds};
 use crate::defects::reduce::property::Meter;
+use crate::defects::reports::growth::{PRIVATE_PROGRAM, PROGRAM};
+use crate::defects::reports::public::PRIVATE_NAMES;
+use msf_smt::anonymous::Renaming;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::Measure;
 use msf_solvers::solver::installed::Solver;
@@ -21,10 +24,10 @@ pub(super) fn find(
     meter: &Meter,
     interrupt: &Interrupt,
 ) -> Result<Option<Growing>, OracleError> {
-    let paying = &interrupt.with_budget(Some(budget));
+    let paying = &interrupt.with_budget_for_own_work_too(Some(budget));
     let sampler = &Sampler::default();
     let timer = SolverTimer { solvers, sampled: solvers[0], sampler, meter, interrupt: paying };
-    let demand = Demand(Thresholds { source: Source::User, limit, confirm_limit: 2 * limit });
+    let demand = demand_at(limit);
 
     let mut best = None;
     let mut search = || {
@@ -44,6 +47,35 @@ pub(super) fn find(
         Err(OracleError::Interrupted) if !interrupt.is_set() => Ok(best),
         ended => ended.map(|()| best),
     }
+}
+
+fn demand_at(limit: Duration) -> Demand {
+    Demand(Thresholds { source: Source::User, limit, confirm_limit: 2 * limit })
+}
+
+/// The files that print the template, by their names. Others may see `grow.py`, so it is missing if
+/// the growth needs the user's words.
+pub(super) fn make_programs(
+    growing: &Growing,
+    solvers: [&Solver; 2],
+    limit: Duration,
+    interrupt: &Interrupt,
+) -> Result<Vec<(&'static str, String)>, OracleError> {
+    let mut renaming = Renaming::default();
+    let renamed = growing.template.rename(&mut renaming);
+    if !renaming.has_met_words() {
+        return Ok(vec![(PROGRAM, growing.template.python())]);
+    }
+
+    let sampler = &Sampler::default();
+    let meter = &Meter::default();
+    let timer = SolverTimer { solvers, sampled: solvers[0], sampler, meter, interrupt };
+
+    let mut files = vec![(PRIVATE_PROGRAM, growing.template.python())];
+    if growing.is_shown_by(&renamed, demand_at(limit), &timer)? {
+        files.extend([(PROGRAM, renamed.python()), (PRIVATE_NAMES, renaming.table())]);
+    }
+    Ok(files)
 }
 
 /// The released form of a template's times. It has no dimension for a depth or for commands.

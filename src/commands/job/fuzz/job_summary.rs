@@ -6,13 +6,14 @@ use std::path::Path;
 
 use super::earlier::Earlier;
 use super::news::New;
+use crate::commands::gate::Gate;
 use crate::defects::guard::recheck::KnownDefect;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::withdrawn_in;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::Summary;
-use crate::fuzzing::run::Templates;
+use crate::fuzzing::run::{StopReason, Templates};
 use crate::report::junit::{Case, Outcome, junit};
 use msf_smt::template::EXAMPLE_SIZE;
 use msf_support::markdown::{code, fenced, plain};
@@ -34,16 +35,18 @@ pub(super) fn write(
     earlier: &Earlier,
 ) -> anyhow::Result<()> {
     let short = |text: &str| with_short_names(text, &[&summary.target, &summary.reference]);
-    let search = if summary.is_final() {
-        Outcome::Passed
-    } else {
-        Outcome::Skipped(summary.stop_reason.clone())
+    let incomplete = sum_up_search(run.root(), summary).why_incomplete();
+    let search = match incomplete.clone() {
+        Some(why) => Outcome::Failed { why, text: String::new() },
+        None if summary.is_final() => Outcome::Passed,
+        None => Outcome::Skipped(summary.stop_reason.clone()),
     };
     let mut page = Page {
         run,
         text: heading(summary, &describe_tried(run.root(), summary), news, earlier),
         cases: Vec::new(),
     };
+    page.text.extend(incomplete.map(|why| format!("\n**No pass**, because {why}.\n")));
     page.text.extend(unexamined(summary, unreduced));
     page.case("search", search);
     for new in news.iter().filter(|it| it.no_regression.is_none()) {
@@ -70,12 +73,28 @@ pub(super) fn write(
     Ok(run.write("junit.xml", short(&junit("fuzz", &page.cases)).as_bytes())?)
 }
 
+/// A search has no end, so what its budget leaves unexamined is no gap.
+pub(super) fn sum_up_search(run: &Path, summary: &Summary) -> Gate {
+    let has_checked =
+        summary.evaluations > summary.invalid || count_templates(run).is_some_and(|it| it > 0);
+
+    let gap = if summary.stop_reason == StopReason::Crashes.name() {
+        Some("a solver crashes on nearly all scripts, which ended the search")
+    } else {
+        (!has_checked).then_some("the search ended before the target had run any script")
+    };
+    Gate { has_found: false, has_checked, gaps: gap.into_iter().map(str::to_owned).collect() }
+}
+
+fn count_templates(run: &Path) -> Option<u64> {
+    Some(read_json::<Templates>(&run.join(names::TEMPLATES)).ok()??.tried)
+}
+
 /// Such as "900 scripts and 40 templates".
 pub(super) fn describe_tried(run: &Path, summary: &Summary) -> String {
-    let templates = read_json::<Templates>(&run.join(names::TEMPLATES)).ok().flatten();
     let scripts = counted(summary.evaluations as usize, "script");
 
-    match templates.map(|it| counted(it.tried as usize, "template")) {
+    match count_templates(run).map(|it| counted(it as usize, "template")) {
         None => scripts,
         Some(templates) if summary.evaluations == 0 => templates,
         Some(templates) => format!("{scripts} and {templates}"),

@@ -220,6 +220,7 @@ impl<'a> RunsHunt<'a> {
             seed: config.seed,
             before,
             helpers: self.helpers.clone(),
+            is_generated: config.seeds.is_none(),
             deadline,
         };
 

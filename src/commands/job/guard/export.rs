@@ -157,7 +157,15 @@ impl Export {
                 bad: version(self.bad_version(test)),
                 interrupt,
             };
-            let fitted = fitting.fit()?;
+            let keeps_answers = test.keeps_answers_renamed(&answers, check)?;
+            let Some(fitted) = (if keeps_answers { fitting.fit()? } else { None }) else {
+                say!(
+                    "warning: {} is left out, because it needs its own names or literals, which \
+                     may be private",
+                    test.name
+                );
+                continue;
+            };
             self.warn(&fitting, &fitted, suite);
 
             let name = fitted.name;

@@ -157,8 +157,8 @@ impl Seeds for SeedFiles {
         let name = self.name(seed);
         let unreadable = Unusable::Unreadable;
         let text = read_under_name(&located(&self.folder, &self.paths[seed]), &name)
+            .and_then(|text| join_log(text, &name))
             .map_err(|error| unreadable(format!("{error:#}")))?;
-        let text = join_log(text, &name);
         if text.trim().is_empty() {
             return Err(unreadable(format!("{name}: the file is empty")));
         }

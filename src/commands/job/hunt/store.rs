@@ -18,15 +18,14 @@ use crate::defects::hunt::{Ended, Found, InternalError, Keeper, Kept, State};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
-use crate::defects::reports::names::with_short_names;
+use crate::defects::reports::public::PRIVATE_NAMES;
 use crate::defects::shape::shape;
 use msf_smt::operator::storm::Bounds;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::failure::NotWritten;
 use msf_support::isolate::isolated;
-use msf_support::storage::file::remove_folder;
-use msf_support::storage::{internal_errors, names as record_names, write_atomically};
+use msf_support::storage::{internal_errors, names as record_names, rendered, write_atomically};
 
 /// How often the summary is written, but for when there is a new defect: a hunt that is killed
 /// repeats what came after.
@@ -52,6 +51,8 @@ pub(in crate::commands::job) struct Keeping {
     pub(in crate::commands::job) before: Outcome,
     /// Solvers that the user did not name, and that only verify answers.
     pub(in crate::commands::job) helpers: Vec<String>,
+    /// Whether no script comes from a user's file.
+    pub(in crate::commands::job) is_generated: bool,
     /// When it has to end.
     pub(in crate::commands::job) deadline: Option<Instant>,
 }
@@ -86,12 +87,10 @@ impl<'a> Store<'a> {
         let Outcome { tally, position, defects, seen, .. } = &keeping.before;
         let state = State { tally: tally.clone(), position: *position };
         let defects = Defects::new(defects, seen);
-        for entry in fs::read_dir(&folder)
-            .with_context(|| format!("cannot read {}", folder.display()))?
-            .flatten()
-        {
-            if !defects.list().iter().any(|defect| *defect.number == *entry.file_name()) {
-                remove_folder(&entry.path())?;
+        for (name, path) in rendered::list(&folder) {
+            let is_counted = defects.list().iter().any(|defect| *defect.number == *name);
+            if name.parse::<u32>().is_ok() && !is_counted {
+                rendered::give_up(&path, &is_of_finding)?;
             }
         }
         let begun = Instant::now();
@@ -138,7 +137,7 @@ impl<'a> Store<'a> {
             return Ok(kept(small.seconds));
         }
         let shown = self.shown(found, &mut small)?;
-        let seconds = small.seconds;
+        let mut seconds = small.seconds;
         // One that was seen once must not hide one that can be repeated.
         if let Some(index) = self.defects.known(&key).or(same_shape).filter(|_| shown.is_once()) {
             self.defects.repeat(index, found);
@@ -151,7 +150,8 @@ impl<'a> Store<'a> {
         }
         let likeness = Likeness::of(found, shown.script());
         let like = self.defects.like(likeness.as_ref());
-        let defect = self.write(found, &shown, small.note, Marks { like, likeness, shape })?;
+        let marks = Marks { like, likeness, shape };
+        let defect = self.write(found, &shown, small.note, marks, &mut seconds)?;
         let note = defect.size_note.as_ref().map(|note| format!(" ({note})")).unwrap_or_default();
         self.watch
             .say(&format!("{}: {}; {} bytes{note}", defect.number, defect.because, defect.bytes));
@@ -204,7 +204,10 @@ impl<'a> Store<'a> {
         }
         fs::create_dir_all(&folder)
             .map_err(|source| NotWritten { path: folder.clone(), source })?;
-        write(&folder, &name, &Shown::as_found(found, self.provers).page(self.provers, None)?)
+
+        let shown = Shown::as_found(found, self.provers);
+        let page = shown.public_page(self.keeping.is_generated, None, self.judge(), &mut 0.0)?;
+        write(&folder, &name, &page.markdown)
     }
 
     /// Writes a defect's folder.
@@ -214,11 +217,14 @@ impl<'a> Store<'a> {
         shown: &Shown<'_>,
         note: Option<String>,
         marks: Marks,
+        seconds: &mut f64,
     ) -> anyhow::Result<Defect> {
         let number = format!("{:03}", self.defects.list().len() + 1);
         let folder = self.folder.join(&number);
         // What a hunt that was killed within a finding left.
-        remove_folder(&folder)?;
+        if folder.exists() {
+            rendered::give_up(&folder, &is_of_finding)?;
+        }
         fs::create_dir_all(&folder)
             .map_err(|source| NotWritten { path: folder.clone(), source })?;
         let (finding, assignment) = (shown.finding(), shown.assignment());
@@ -247,18 +253,20 @@ impl<'a> Store<'a> {
             bytes_before: whole.len(),
             size_note: note,
         };
-        // An interrupt must not lose the finding.
-        let page = shown.page(self.provers, defect.size_note.as_deref())?
-            + &shown.in_safe_mode(self.judge()).unwrap_or_default();
+        let is_generated = self.keeping.is_generated;
+        let page =
+            shown.public_page(is_generated, defect.size_note.as_deref(), self.judge(), seconds)?;
         write(&folder, names::SCRIPT, &whole)?;
         write(&folder, names::REDUCED, &reduced)?;
         if !assignment.is_empty() {
-            write(&folder, "assignment.smt2", &assignment)?;
+            write(&folder, ASSIGNMENT, &assignment)?;
         }
-        let solvers: Vec<&str> = self.provers.iter().map(|it| it.name()).collect();
-        write(&folder, names::REPORT, &with_short_names(&page, &solvers))?;
+        if let Some(names) = &page.names {
+            write(&folder, PRIVATE_NAMES, names)?;
+        }
+        write(&folder, names::REPORT, &page.markdown)?;
         let support = shown.measure_support(self.judge());
-        write(&folder, names::FINDING_JSON, &shown.json(&defect, support)?)?;
+        write(&folder, names::FINDING_JSON, &shown.json(&defect, support, is_generated)?)?;
         Ok(defect)
     }
 
@@ -325,6 +333,14 @@ struct Marks {
     like: Option<String>,
     likeness: Option<Likeness>,
     shape: String,
+}
+
+const ASSIGNMENT: &str = "assignment.smt2";
+
+/// Whether we write a file of this name in the folder of a finding.
+fn is_of_finding(name: &str) -> bool {
+    [names::SCRIPT, names::REDUCED, ASSIGNMENT, PRIVATE_NAMES, names::REPORT, names::FINDING_JSON]
+        .contains(&name)
 }
 
 fn write(folder: &Path, name: &str, text: &str) -> anyhow::Result<()> {

@@ -4,32 +4,18 @@
 use std::path::Path;
 use std::time::Duration;
 
-use anyhow::{Context, bail};
+use anyhow::Context;
 
+use super::Workshop;
 use super::summary::{Summary, Unsure, described};
-use super::{Request, Workshop};
-use crate::commands::job::place::{free_name, is_same};
+use crate::commands::job::place::free_name;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reduce::{Ended, Reduction};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::profile::SolverSpec;
-use msf_support::storage::{can_write, write_atomically};
-
-/// Refuses a place where the result cannot be, before anything runs.
-///
-/// # Errors
-/// The file to reduce itself, or one that cannot be written.
-pub(super) fn check_place(args: &Request) -> anyhow::Result<()> {
-    let Some(out) = &args.out else { return Ok(()) };
-    if is_same(out, &args.file) {
-        bail!(
-            "--out {} is the script to reduce, and would replace it: choose another file",
-            out.display()
-        );
-    }
-    Ok(can_write(out)?)
-}
+use msf_support::storage::file::is_stream;
+use msf_support::storage::write_atomically;
 
 /// What a reduction came to.
 #[derive(Debug)]
@@ -96,7 +82,8 @@ impl Workshop<'_> {
             None => text.push_str(&printed(&reduction.script, dialect)?),
         }
         if let Some((script, size)) = &reduction.unsure {
-            let file = self.args.out.as_deref().map(|out| free_name(out, "unsure"));
+            let file = self.args.out.as_deref().filter(|out| !is_stream(out));
+            let file = file.map(|out| free_name(out, "unsure"));
             match &file {
                 Some(file) => write_best(file, script, dialect)?,
                 None => text.push_str(&remark(&printed(script, dialect)?)),

@@ -5,7 +5,8 @@ use std::path::Path;
 use super::{Activity, Fuzzing, Newest, Phase, Standing, newest, since, written};
 use crate::defects::hunt::outcome::{Outcome, names as hunt_names};
 use crate::fuzzing::record::format::{DefectState, GenerationRow, Summary};
-use crate::fuzzing::record::{read_defects, read_lessons, read_summary};
+use crate::fuzzing::record::{read_clock, read_defects, read_lessons, read_summary};
+use crate::fuzzing::run::Templates;
 use crate::migrations::read_config;
 use msf_support::storage::{RecordError, names, read_json, read_rows};
 
@@ -17,7 +18,9 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
     let generations: Vec<GenerationRow> = read_rows(&folder.join(names::GENERATIONS))?;
     // A run that goes on keeps the summary of its last stop until it ends.
     let evaluated = generations.last().map_or(0, |last| last.total_evaluations);
-    let summary = read_summary(folder)?.filter(|summary| summary.evaluations >= evaluated);
+    let clock = read_clock(folder).unwrap_or_default();
+    let summary = read_summary(folder)?
+        .filter(|it| it.evaluations >= evaluated && it.wall_seconds >= clock.wall_seconds);
     let phase = Phase::of(folder, summary.as_ref().is_some_and(Summary::is_final));
     let defects = read_defects(folder)?;
     let count = |state| defects.iter().filter(|defect| defect.record.state == state).count() as u64;
@@ -40,6 +43,7 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
         patterns: read_lessons(folder)?.iter().filter(|lesson| lesson.pattern.is_some()).count()
             as u64,
         wrong_answers: summarised.or_else(|| count_wrong_answers(folder)),
+        solver_seconds: clock.solver_seconds,
         ..Fuzzing::default()
     };
     if let Some(last) = generations.last() {
@@ -54,6 +58,12 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
             .lines
             .filter(|_| generations.len() > RECENT)
             .map(|lines| lines.saturating_sub(before));
+    }
+    if let Some(templates) = read_json::<Templates>(&folder.join(names::TEMPLATES)).ok().flatten() {
+        told.templates = templates.tried;
+        if config.searches_only_templates() {
+            told.generations = templates.generation.saturating_sub(1);
+        }
     }
     if let Some(summary) = &summary {
         told.evaluations = summary.evaluations;
@@ -86,11 +96,14 @@ fn count_wrong_answers(folder: &Path) -> Option<u64> {
     Some(outcome.wrong_answers() as u64)
 }
 
-/// Elapsed seconds: what the summary says, or between the run's first file and its last sign of
-/// life.
+/// Elapsed seconds: what the summary or the saved clock says, or between the run's first file and
+/// its last sign of life.
 fn elapsed(folder: &Path, phase: Phase, summary: Option<&Summary>) -> f64 {
     if let Some(summary) = summary.filter(|_| phase != Phase::Running) {
         return summary.wall_seconds;
+    }
+    if let Some(clock) = read_clock(folder) {
+        return clock.wall_seconds;
     }
     let Some(begun) = written(&folder.join(names::CONFIG)) else { return 0.0 };
     let signs = [names::GENERATIONS, names::EVALUATIONS, names::KNOWN];

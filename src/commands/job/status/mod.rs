@@ -103,6 +103,8 @@ pub(crate) struct Fuzzing {
     pub generations: u32,
     /// Evaluations in them.
     pub evaluations: u64,
+    /// Templates that were tried.
+    pub templates: u64,
     /// Lines of the target that any script reached; none if nothing counts lines.
     pub lines: Option<u64>,
     /// Lines that the last ten generations brought.

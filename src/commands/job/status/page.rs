@@ -139,12 +139,17 @@ fn profiles_in(command: &[String]) -> Option<&str> {
 fn fuzzing(run: &Fuzzing, elapsed: f64, lines: &mut Vec<String>) {
     let variant = run.variant.parse().map_or(run.variant.as_str(), |it: Variant| it.label());
     lines.push(format!("  {} against {}, {variant}, seed {}", run.target, run.reference, run.seed));
-    let mut done = vec![
-        format!("generation {}", run.generations),
-        format!("{}{}", tallied(run.evaluations, "evaluation"), rate(run.evaluations, elapsed)),
-        format!("front of {}", run.front),
-        format!("best t-score {:.2}", run.best_t_score),
-    ];
+    let mut done = vec![format!("generation {}", run.generations)];
+    if run.evaluations > 0 || run.templates == 0 {
+        done.extend([
+            format!("{}{}", tallied(run.evaluations, "evaluation"), rate(run.evaluations, elapsed)),
+            format!("front of {}", run.front),
+            format!("best t-score {:.2}", run.best_t_score),
+        ]);
+    }
+    if run.templates > 0 {
+        done.push(tallied(run.templates, "template") + &rate(run.templates, elapsed));
+    }
     if let Some(covered) = run.lines {
         let new = run
             .new_lines
@@ -240,6 +245,7 @@ mod tests {
                 seed: 1,
                 generations: 41,
                 evaluations: 1640,
+                templates: 0,
                 lines: Some(15_332),
                 new_lines: Some(12),
                 best_t_score: 1.98,

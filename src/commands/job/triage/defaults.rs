@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::Context;
+use serde::Deserialize;
 
 use super::solvers::limits_of;
 use super::{TriageRequest, gather};
@@ -13,13 +14,15 @@ use crate::commands::job::recorded::recorded;
 use crate::commands::job::reference::ReferenceSearch;
 use crate::commands::job::users_script::Reader;
 use crate::defects::oracle::judge::{Judge, Source};
+use crate::defects::reports::{Conditions, Member};
 use crate::defects::results::{PathKind, script_files_with_candidates};
 use crate::defects::store::Store;
+use crate::defects::store::views::JSON;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use msf_smt::text::log::find_origin;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
-use msf_support::storage::version;
+use msf_support::storage::{read_json, version};
 
 /// Scripts of a folder that the search for a reference looks at, evenly spaced.
 const MOST_SCRIPTS: usize = 32;
@@ -72,17 +75,16 @@ impl Defaults {
     /// `None` unless the triage in `out` has had one of these inputs.
     fn of_earlier(inputs: &[PathBuf], out: &Path) -> anyhow::Result<Option<Self>> {
         version::check(out)?;
-        let Some(store) = Store::read(out)? else { return Ok(None) };
+        let Some((conditions, paths)) = read_earlier(out)? else { return Ok(None) };
 
         let is_input = |path: &str| {
             let (file, _) = find_origin(Path::new(path));
             inputs.iter().any(|input| is_within(file, find_origin(input).0))
         };
-        if !store.entries().iter().any(|entry| is_input(&entry.found.path)) {
+        if !paths.iter().any(|path| is_input(path)) {
             return Ok(None);
         }
 
-        let conditions = &store.setting().conditions;
         Ok(Some(Defaults {
             target: conditions.target.parse()?,
             reference: conditions
@@ -93,6 +95,29 @@ impl Defaults {
             confirm_limit: Duration::try_from_secs_f64(conditions.confirm_limit_seconds)?,
         }))
     }
+}
+
+/// The conditions of the triage in `out`, and the paths of its scripts. If its store is gone, its
+/// list still has those of the defects.
+fn read_earlier(out: &Path) -> anyhow::Result<Option<(Conditions, Vec<String>)>> {
+    #[derive(Deserialize)]
+    struct Listed {
+        conditions: Conditions,
+        defects: Vec<Defect>,
+    }
+    #[derive(Deserialize)]
+    struct Defect {
+        members: Vec<Member>,
+    }
+
+    if let Some(store) = Store::read(out)? {
+        let paths = store.entries().iter().map(|entry| entry.found.path.clone());
+        return Ok(Some((store.setting().conditions.clone(), paths.collect())));
+    }
+
+    let Ok(Some(list)) = read_json::<Listed>(&out.join(JSON)) else { return Ok(None) };
+    let members = list.defects.into_iter().flat_map(|defect| defect.members);
+    Ok(Some((list.conditions, members.map(|member| member.path).collect())))
 }
 
 /// The configuration of the first run among the inputs.

@@ -1,6 +1,5 @@
 //! Checks the paths of a triage, and reads its inputs from them.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail, ensure};
@@ -9,7 +8,7 @@ use super::{Given, TriageRequest};
 use crate::commands::job::input::{read as read_text, split_script_file};
 use crate::commands::job::known::add_known;
 use crate::commands::job::patterns::known_at;
-use crate::commands::job::place::{is_same, is_within};
+use crate::commands::job::place::{check_folder, is_same, is_within};
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::known::{self, Pattern};
@@ -57,17 +56,14 @@ pub(super) fn check(args: &TriageRequest) -> anyhow::Result<()> {
     let is_ours = |name: &std::ffi::OsStr| {
         version::is_own(name)
             || name == names::LOCK
+            // Format 1 began with this folder.
+            || name == "reduced"
             || name.to_string_lossy().starts_with(names::STORE)
             || is_unfinished(name, names::STORE)
     };
-    let is_empty = own_run(args).is_some()
-        || fs::read_dir(out).into_iter().flatten().flatten().all(|it| is_ours(&it.file_name()));
-    ensure!(
-        is_empty || [JSON, names::STORE, "reduced"].iter().any(|name| out.join(name).exists()),
-        "{} is not empty and does not hold a triage: choose a new folder for --out",
-        out.display()
-    );
-    Ok(())
+    let has_earlier =
+        own_run(args).is_some() || [JSON, names::STORE].iter().any(|name| out.join(name).exists());
+    check_folder(out, "a triage", has_earlier, is_ours)
 }
 
 /// The runs among the inputs that had the same target and reference, and a limit that is no

@@ -65,6 +65,7 @@ impl Shown<'_> {
         &self,
         defect: &Defect,
         support: Option<Support>,
+        generated: bool,
     ) -> serde_json::Result<String> {
         #[derive(Serialize)]
         struct File<'a> {
@@ -74,6 +75,8 @@ impl Shown<'_> {
             testimonies: &'a [Testimony],
             #[serde(skip_serializing_if = "Option::is_none")]
             support: Option<Support>,
+            #[serde(skip_serializing_if = "std::ops::Not::not")]
+            generated: bool,
         }
 
         let seen = self.is_once().then_some(&self.testimonies[..]);
@@ -82,14 +85,16 @@ impl Shown<'_> {
             seen,
             testimonies: self.last_answers(),
             support,
+            generated,
         })
     }
 
     /// The report.
-    pub(crate) fn page(
+    pub(super) fn page(
         &self,
         provers: &[&dyn Prover],
         size_note: Option<&str>,
+        is_generated: bool,
     ) -> Result<String, PrintError> {
         let guilty = self.guilty(provers);
         let texts = Texts {
@@ -100,6 +105,7 @@ impl Shown<'_> {
             testimonies: self.last_answers(),
             seen: self.is_once().then_some(&self.testimonies),
             size_note,
+            is_generated,
         };
         let (mut page, own) = (
             markdown(self.found, &texts),
@@ -139,7 +145,7 @@ impl Shown<'_> {
     }
 
     /// A paragraph on whether the solver does the same in its safe mode; empty if it has none.
-    pub(crate) fn in_safe_mode(&self, check: AnswerCheck<'_>) -> Result<String, OracleError> {
+    pub(super) fn in_safe_mode(&self, check: AnswerCheck<'_>) -> Result<String, OracleError> {
         let Some((safe, usual)) = self
             .guilty(check.provers)
             .and_then(|(prover, said)| Some((prover.in_safe_mode()?, said)))

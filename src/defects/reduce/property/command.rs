@@ -13,6 +13,7 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{
     Command, Exit, Interrupt, Limits, ProcessError, Run, Scratch, Stopped, find_program, run,
 };
+use msf_support::duration::round_seconds;
 
 /// The file that the program is shown.
 const SCRIPT: &str = "instance.smt2";
@@ -83,7 +84,7 @@ impl<'a> ExitCode<'a> {
             Some(Ending::Exit(Exit::Code(code))) => format!("exit code {code}"),
             Some(Ending::Exit(Exit::Signal(signal))) => format!("signal {signal}"),
             Some(Ending::OutOfTime) => {
-                format!("no end within {} s of CPU time", self.limit.as_secs_f64())
+                format!("no end within {} s of CPU time", round_seconds(self.limit.as_secs_f64()))
             }
             None => "the input cannot be written in this dialect".to_owned(),
         }

@@ -24,7 +24,7 @@ use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
-pub(crate) use lack::{not_quick, refusal};
+pub(crate) use lack::{not_quick, refusal, tells_of_failed_run};
 
 /// Looks begin with this part of the limit, unless the settings say otherwise.
 const FIRST_SHARE: u32 = 4;

@@ -3,6 +3,7 @@
 
 use super::{Basis, Issue};
 use crate::defects::oracle::judge::Symptom;
+use crate::defects::reports::names::without_paths;
 use crate::defects::reports::rank::split_ranked_last;
 use crate::defects::reports::{DefectReport, Evidence, List, Member};
 use msf_support::markdown::{Table, plain};
@@ -24,7 +25,7 @@ impl List {
         let stuck = location.map(|it| format!("\n#{}", it.markdown(false))).or_else(ignored);
         // The text on growth names its function, and is to fit one screen.
         let stuck = stuck.filter(|_| defect.cause.growth.is_none());
-        Some(self.text(defect)?.markdown + &stuck.unwrap_or_default())
+        Some(self.remove_paths(&(self.text(defect)?.markdown + &stuck.unwrap_or_default())))
     }
 
     /// One issue with each cause once. Known limits are left out, and those ranked last are
@@ -63,7 +64,14 @@ impl List {
                 format!("\n## {:03}: {}\n", defect.number, text.markdown.trim_end())
             })
             .collect();
-        split(head.split_inclusive('\n').chain(sections.iter().map(String::as_str)))
+        let texts = split(head.split_inclusive('\n').chain(sections.iter().map(String::as_str)));
+        texts.iter().map(|it| self.remove_paths(it)).collect()
+    }
+
+    fn remove_paths(&self, text: &str) -> String {
+        let versions = self.defects.iter().flat_map(|it| &it.versions).flat_map(|it| &it.solvers);
+        let solvers = [&self.conditions.target, &self.conditions.reference].into_iter();
+        without_paths(text, &solvers.chain(versions).map(String::as_str).collect::<Vec<_>>())
     }
 
     fn find_basis(&self, defect: &DefectReport) -> Basis {
@@ -78,12 +86,15 @@ impl List {
     }
 
     fn text(&self, defect: &DefectReport) -> Option<Text> {
+        let defect = &defect.without_private_examples();
+
         // Our own text shows whether anything was reduced, but a user knows the size of the file.
         let (file, reduced) = (defect.as_found.text.len(), defect.script.len());
         let found_bytes = defect.members.first().map(|member| member.found.bytes);
         let issue = Issue {
             title: &defect.title,
-            script: &defect.script,
+            script: defect.public_script().unwrap_or(&defect.script),
+            public: &defect.public,
             found_bytes: found_bytes
                 .map(|printed| if printed.min(file) > reduced { file } else { printed }),
             is_reduced: defect.members.first().is_some_and(Member::is_reduced),
@@ -109,7 +120,7 @@ impl List {
             }
             _ => String::new(),
         };
-        let markdown = match &defect.cause.growth {
+        let markdown = match defect.public_growth().or(defect.cause.growth.as_ref()) {
             Some(growth) => issue.markdown_of_growth(growth, &defect.cause, &history) + &spelling,
             None => format!(
                 "{}{spelling}\n### Cause\n\n{}{}",

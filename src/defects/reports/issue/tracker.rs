@@ -3,11 +3,12 @@
 
 use std::fmt::{self, Write};
 
-use super::Issue;
 use super::regression::History;
+use super::{Issue, MOST_INLINE};
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::reports::CauseReport;
-use crate::defects::reports::growth::GrowthReport;
+use crate::defects::reports::growth::{GrowthReport, PROGRAM};
+use crate::defects::reports::public::Public;
 use msf_solvers::solver::installed::SAFE_MODE;
 use msf_solvers::solver::profile::{Profiles, SolverSpec, Source};
 use msf_support::markdown::plain;
@@ -35,6 +36,16 @@ impl Issue<'_> {
         history: &History,
     ) -> String {
         let Confirmed { target, reference, .. } = self.confirmed;
+        let law = match self.public {
+            Public::Withheld(why) => {
+                growth.markdown_without_script(target, reference, why.describe())
+            }
+            _ if growth.example.len() + growth.python.len() > MOST_INLINE => {
+                let attached = format!("Attached: `{PROGRAM}`. {}.", growth.describe_command());
+                growth.markdown_without_script(target, reference, &attached)
+            }
+            _ => growth.markdown(target, reference),
+        };
         let origin = match self.family {
             "cvc5" if self.is_fuzzed => {
                 format!("\nA fuzzer found this ([guidelines]({FUZZING_CVC5})).\n")
@@ -44,13 +55,13 @@ impl Issue<'_> {
         let context = [vec![history.to_string()], cause.describe_quick_runs()].concat().join(" ");
 
         format!(
-            "{}\n\n{}\n- Command: {}\n{}\n- Version: {}\n- System: {}\n\n{context}\n{origin}",
+            "{}\n\n{law}\n- Command: {}\n{}\n- Version: {}\n- System: {}\n\n{context}{}\n{origin}",
             plain(self.title),
-            growth.markdown(target, reference),
             self.command(),
             self.reference_command(),
             self.version(),
-            self.machine
+            self.machine,
+            self.describe_renaming()
         )
     }
 

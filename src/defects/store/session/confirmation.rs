@@ -11,10 +11,16 @@ use crate::defects::oracle::performance::{
 };
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::analysis::SolverAccess;
+use crate::defects::store::entry::Entry;
 use crate::defects::store::examine::{Depth, Runs, Work};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::SAFE_MODE;
 use msf_solvers::solver::process::Interrupt;
+
+/// On a copy with other words, the reference may take so many times its time, and so many further
+/// seconds.
+const REFERENCE_FACTOR: f64 = 3.0;
+const REFERENCE_NOISE: f64 = 0.1;
 
 impl Session {
     pub(super) fn confirm(
@@ -46,6 +52,31 @@ impl Session {
         let known: Vec<RunRow> =
             runs.known.iter().filter(|run| !run.command.contains(SAFE_MODE)).cloned().collect();
         confirmation.confirm(script, &known, runs.on_run, judge)
+    }
+
+    /// Whether the reference gives the confirmed answer to `copy` about as quickly, and the target
+    /// has the confirmed symptom. `None` if the runs say nothing.
+    pub(super) fn repeat_on_copy(
+        &self,
+        copy: &Script,
+        entry: &Entry,
+        work: &Work<'_>,
+    ) -> Result<Option<bool>, OracleError> {
+        let Some(confirmed) = entry.confirmation() else { return Ok(None) };
+        let judge = self.judge(work);
+
+        let reference = self.references.named(&confirmed.reference).prover();
+        let seconds = REFERENCE_FACTOR * confirmed.reference_seconds() + REFERENCE_NOISE;
+        let answered = judge.run(reference, copy, Duration::from_secs_f64(seconds))?;
+        if answered.timed.answer != confirmed.answer {
+            return Ok((!answered.says_nothing()).then_some(false));
+        }
+
+        // The last size of a template may be only just too slow, and noise must not hide it.
+        let limit = confirmed.test_limit() / if entry.growing().is_some() { 2 } else { 1 };
+        let failed = judge.run(&self.target, copy, limit)?;
+        let shows = confirmed.symptom().shows_in(&failed.timed, Some(&answered.timed), limit);
+        Ok((shows || !failed.says_nothing()).then_some(shows))
     }
 
     /// Whether the reference is another version, and the target's failure on a script may be luck.

@@ -87,12 +87,20 @@ impl Session {
         Ok(Some(entry.symptom().shows_in(&timed, None, limit)))
     }
 
-    fn run_other_versions(&self, entry: &Entry, work: &Work<'_>) -> Matrix {
+    /// Whether a version of `--also` has not run the script yet.
+    pub(super) fn lacks_other_versions(&self, entry: &Entry) -> bool {
+        let versions = entry.explained.as_ref().and_then(|it| it.versions.as_ref());
+        let asked = versions.map_or(&[][..], |matrix| &matrix.solvers);
+        self.also.iter().any(|prover| asked.iter().all(|name| name != prover.name()))
+    }
+
+    /// A growth defect runs at its last size, with the limit that the target misses there.
+    pub(super) fn run_other_versions(&self, entry: &Entry, work: &Work<'_>) -> Matrix {
         let provers: Vec<&dyn Prover> = self.also.iter().map(|it| it as &dyn Prover).collect();
-        let script = entry.reported().clone();
+        let script = entry.failing().into_owned();
         let subject = Subject { name: "reduced".to_owned(), script, assignment: None };
 
-        let measure = (Measure::Time, self.limit());
+        let measure = (Measure::Time, self.test_limit_of(entry).unwrap_or_else(|| self.limit()));
         let matrix =
             Matrix::of(&[subject], &provers, measure, work.threads, &|_, _, _| {}, work.interrupt);
         for cell in matrix.rows.iter().flat_map(|row| &row.cells) {

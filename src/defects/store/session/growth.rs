@@ -19,7 +19,9 @@ use crate::defects::reduce::property::Meter;
 use crate::defects::reports::Evidence;
 use crate::defects::store::analysis::SolverAccess;
 use crate::defects::store::entry::Entry;
-use crate::defects::store::event::{Dismissal, Fact, Form, Judgement, Origin, Reduced, Stored};
+use crate::defects::store::event::{
+    Dismissal, Explained, Fact, Form, Judgement, Origin, Reduced, Stored,
+};
 use crate::defects::store::examine::{Examine, Work};
 use crate::defects::store::steps::Step;
 use msf_smt::smtlib::script::Script;
@@ -101,7 +103,17 @@ impl Session {
         };
 
         let trust = confirmed.verification.trust();
-        let explained = self.analysis(work).explain_growth(growing, signature, trust)?;
+        let mut explained = match entry.explained.as_deref() {
+            Some(earlier) => earlier.clone(),
+            // Any option or release may change the time of a hard problem.
+            None if growing.function.is_sat_search() => Explained::default(),
+            None => self.analysis(work).explain_growth(growing, signature, trust)?,
+        };
+
+        if self.lacks_other_versions(entry) {
+            let matrix = self.run_other_versions(entry, work);
+            explained.versions = Some(matrix).filter(|matrix| !matrix.rows.is_empty());
+        }
         Ok(Some(Fact::Explained(Box::new(explained))))
     }
 

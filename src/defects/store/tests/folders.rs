@@ -17,6 +17,7 @@ fn candidate(store: &Store, id: u32, atom: &str) -> Candidate {
         SearchResult { generation: 0, limit_seconds: 1.0, target, reference, imported: None };
     let text = store.setting().text(&script(atom));
     Candidate {
+        is_generated: true,
         bred_as: (id, String::new()),
         script: Stored(script(atom)),
         text,
@@ -172,6 +173,56 @@ fn a_run_that_has_lost_its_store_keeps_its_folders() {
     fs::remove_file(root.path().join("defects.jsonl")).expect("removable");
     RunFolders::new(root.path()).update(&mut reopened(root.path())).expect("writable");
     assert_eq!(listed(root.path()), TWO_DEFECTS);
+}
+
+#[test]
+fn a_store_that_lacks_what_its_folders_show_is_refused_but_a_torn_line_is_not() {
+    let root = tempfile::tempdir().expect("a folder");
+    with_two_defects(root.path());
+    let file = root.path().join("defects.jsonl");
+    let whole = fs::read_to_string(&file).expect("the store");
+
+    for length in (0..whole.len()).step_by(101) {
+        fs::write(&file, &whole.as_bytes()[..length]).expect("writable");
+        let told = Store::read(root.path()).expect_err("a loss").to_string();
+        assert!(told.contains("no record left") || told.contains("with defects/001"), "{told}");
+    }
+
+    fs::write(&file, whole + "{\"fact\":[0,").expect("writable");
+    assert_eq!(reopened(root.path()).defects().count(), 2);
+}
+
+#[test]
+fn a_store_that_lacks_a_candidate_is_refused_but_a_users_copy_is_none() {
+    let root = tempfile::tempdir().expect("a folder");
+    let root = root.path();
+    let (mut store, mut folders) = run(root, &[(1, AT)]);
+    let earlier = fs::read(root.join("defects.jsonl")).expect("the store");
+    let second = candidate(&store, 2, NUMBER);
+    folders.add(&mut store, second).expect("writable");
+
+    fs::write(root.join("defects.jsonl"), earlier).expect("writable");
+    let told = Store::read(root).expect_err("a loss").to_string();
+    assert!(told.contains("1 folder, beginning with candidates/002"), "{told}");
+
+    fs::rename(root.join("candidates/002"), root.join("candidates/900")).expect("movable");
+    assert!(Store::read(root).is_ok());
+}
+
+#[test]
+fn a_users_files_outlast_the_folder_that_they_are_in() {
+    let root = tempfile::tempdir().expect("a folder");
+    let root = root.path();
+    with_two_defects(root);
+    for folder in ["candidates/003", "defects/001/witnesses"] {
+        fs::create_dir_all(root.join(folder)).expect("writable");
+        fs::write(root.join(folder).join("note"), "mine").expect("writable");
+    }
+
+    RunFolders::new(root).update(&mut reopened(root)).expect("writable");
+    assert_eq!(listed(root), TWO_DEFECTS);
+    assert!(root.join("set-aside/candidates-1/003/note").is_file());
+    assert!(root.join("defects/001/witnesses/note").is_file());
 }
 
 #[test]

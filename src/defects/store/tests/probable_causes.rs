@@ -32,6 +32,7 @@ fn stuck_in(function: &str) -> Clues {
 pub(super) fn find(store: &mut Store, atom: &str, function: &str) -> usize {
     let run = || SearchRun::of("", &Timed::new(Answer::Timeout, 1.0));
     let candidate = Candidate {
+        is_generated: true,
         bred_as: (store.entries.len() as u32, String::new()),
         script: Stored(script(atom)),
         text: format!("{atom} {}", store.entries.len()),

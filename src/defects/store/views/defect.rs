@@ -60,6 +60,8 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
         confirmed: confirmed.cloned(),
         comparison: judged.and_then(|judged| judged.comparison.clone()).or(explained.comparison),
         is_fuzzed: store.entries[store.whole(cause.best)].found.bred_as.is_some(),
+        is_generated: best.found.is_generated,
+        public: best.public(setting.dialect),
         has_reference,
         kind: confirmed.map(|it| best.growing().map_or(it.symptom(), |_| Symptom::Growth)),
         answer_verified: confirmed.map(|it| it.verification.is_verified()),

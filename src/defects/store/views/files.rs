@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use super::own::{is_number, own_names, stem_of};
 use super::{
     CLUSTERS, COMMENTS, EXAMPLES, ISSUE, JSON, LIST, List, PROBABLE, REPORT, REPORT_JSON, SCRIPT,
 };
@@ -11,8 +12,10 @@ use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::reports::CauseReport;
 use crate::defects::reports::DefectReport;
 use crate::defects::reports::benchexec;
-use crate::defects::reports::growth::PROGRAM;
+use crate::defects::reports::growth::{PRIVATE_PROGRAM, PROGRAM};
+use crate::defects::reports::issue::ATTACHMENT;
 use crate::defects::reports::names::with_short_names;
+use crate::defects::reports::public::{PRIVATE_NAMES, Public};
 use crate::defects::store::event::Dismissal;
 use crate::defects::store::probable_causes::{MOST_PROBABLE, choose_varied};
 use crate::defects::store::state::Store;
@@ -26,15 +29,27 @@ const MOST_UNREDUCED: usize = 200;
 /// What a triage with defects has beside its list.
 pub(crate) const OF_ALL_DEFECTS: [&str; 4] =
     [ISSUE, COMMENTS, benchexec::BENCHMARK, benchexec::PROPERTY];
-const OPTIONAL: [&str; 8] =
-    [PATTERN, PROGRAM, ISSUE, benchexec::TASK, FLAME_GRAPH, EXAMPLES, PROBABLE, REPORT_JSON];
+pub(super) const OPTIONAL: [&str; 11] = [
+    PATTERN,
+    PROGRAM,
+    PRIVATE_PROGRAM,
+    PRIVATE_NAMES,
+    ATTACHMENT,
+    ISSUE,
+    benchexec::TASK,
+    FLAME_GRAPH,
+    EXAMPLES,
+    PROBABLE,
+    REPORT_JSON,
+];
 /// A triage adds these to a folder.
-const PLOT: [&str; 2] = ["growth.svg", "growth.csv"];
+pub(super) const PLOT: [&str; 2] = ["growth.svg", "growth.csv"];
 
 /// The files that a defect with these files may lack. One that an earlier state left is removed.
 /// The report of a template names its plot, so that stays.
 pub(super) fn list_optional(files: &BTreeMap<String, String>) -> Vec<&'static str> {
-    let plot = PLOT.into_iter().filter(|_| !files.contains_key(PROGRAM));
+    let has_template = [PROGRAM, PRIVATE_PROGRAM].iter().any(|&it| files.contains_key(it));
+    let plot = PLOT.into_iter().filter(|_| !has_template);
     OPTIONAL.into_iter().chain(plot).collect()
 }
 
@@ -50,7 +65,14 @@ pub(super) fn of_defect(
         (REPORT, short(store, &defect.markdown())),
         (REPORT_JSON, serde_json::to_string_pretty(defect).unwrap_or_default()),
     ];
-    files.extend(defect.cause.growth.as_ref().map(|it| (PROGRAM, it.python.clone())));
+    files.extend(defect.public_growth().map(|it| (PROGRAM, it.python.clone())));
+    files.extend(defect.attachment().map(|it| (ATTACHMENT, it.to_owned())));
+    if !matches!(defect.public, Public::Original) {
+        files.extend(defect.cause.growth.as_ref().map(|it| (PRIVATE_PROGRAM, it.python.clone())));
+    }
+    if let Public::Renamed(renamed) = &defect.public {
+        files.push((PRIVATE_NAMES, renamed.names.clone()));
+    }
     files.extend(defect.pattern.as_ref().map(|pattern| (PATTERN, pattern.text.clone())));
     files.extend(
         defect
@@ -59,7 +81,7 @@ pub(super) fn of_defect(
             .as_ref()
             .and_then(|location| Some((FLAME_GRAPH, short(store, &location.flame_graph()?)))),
     );
-    files.extend(list.issue(defect).map(|text| (ISSUE, short(store, &text))));
+    files.extend(list.issue(defect).map(|text| (ISSUE, text)));
     files.extend(
         defect
             .confirmed
@@ -101,7 +123,7 @@ fn choose_examples(store: &Store, members: &[usize]) -> Vec<usize> {
 fn add_scripts(files: &mut BTreeMap<String, String>, folder: &str, ids: &[usize], store: &Store) {
     for (&id, number) in ids.iter().zip(1..) {
         let entry = &store.entries[id];
-        let stem = format!("{folder}/{:.100}", internal_errors::file_name(&entry.found.name));
+        let stem = format!("{folder}/{}", stem_of(entry));
         let name = Some(format!("{stem}.smt2")).filter(|name| !files.contains_key(name));
 
         let name = name.unwrap_or_else(|| format!("{stem}-{number}.smt2"));
@@ -113,13 +135,17 @@ fn add_scripts(files: &mut BTreeMap<String, String>, folder: &str, ids: &[usize]
 pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(), RecordError> {
     let names: Vec<String> =
         list.defects.iter().map(|defect| format!("{:03}", defect.number)).collect();
+    let is_ours = own_names(store);
     for (defect, name) in list.defects.iter().zip(&names) {
         let files = of_defect(store, list, defect);
-        rendered::write(&out.join(CLUSTERS).join(name), &files, &list_optional(&files))?;
+        rendered::write(&out.join(CLUSTERS).join(name), &files, &list_optional(&files), &is_ours)?;
     }
-    rendered::keep_only(&out.join(CLUSTERS), |name| {
-        name.parse::<u32>().is_err() || names.iter().any(|it| it == name)
-    })?;
+    for (name, folder) in rendered::list(&out.join(CLUSTERS)) {
+        if is_number(&name) && !names.contains(&name) {
+            rendered::give_up(&folder, &is_ours)?;
+        }
+    }
+
     let mut files = BTreeMap::from([
         (LIST.to_owned(), short(store, &list.markdown())),
         (JSON.to_owned(), list.json()),
@@ -146,8 +172,9 @@ pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(),
     }
     let names = std::iter::once(ISSUE.to_owned())
         .chain((1..).map(|number| format!("{COMMENTS}/{number}.md")));
-    files.extend(names.zip(list.combined_issue().iter().map(|text| short(store, text))));
-    rendered::write(out, &files, &OF_ALL_DEFECTS)
+    files.extend(names.zip(list.combined_issue()));
+    let is_comment = |name: &str| name.strip_suffix(".md").is_some_and(is_number);
+    rendered::write(out, &files, &OF_ALL_DEFECTS, &is_comment)
 }
 
 fn short(store: &Store, text: &str) -> String {

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::defect::{count_probable, report};
 use crate::defects::explain::Location;
+use crate::defects::oracle::queries::NO_QUERY;
+use crate::defects::reduce::property::tells_of_failed_run;
 use crate::defects::reports::rank::rank;
 use crate::defects::reports::{
     DefectReport, Dropped, List, Reason, Stopped, Target, UnreducedCause,
@@ -27,11 +29,10 @@ impl List {
         }
         tell_apart(&mut defects);
 
-        let wholes = store.entries.iter().filter(|it| it.found.is_counted());
         let setting = store.setting();
         List {
             program: env!("CARGO_PKG_VERSION"),
-            scripts: wholes.map(|it| 1 + it.found.stands_for.len()).sum(),
+            scripts: store.count_scripts(),
             withdrawn: withdrawn(store, &defects),
             dropped: list_dropped(store, &defects, stopped.unwrap_or(Stopped::Budget)),
             defects,
@@ -161,6 +162,12 @@ fn is_listed(store: &Store, cause: &Cause) -> bool {
     })
 }
 
+/// A file that cannot be read is stored with an empty script.
+fn was_not_run(found: &Found, why: &str) -> bool {
+    let is_unreadable = found.script.0.queries().next().is_none() && !why.contains(NO_QUERY);
+    is_unreadable || tells_of_failed_run(why)
+}
+
 /// Why a candidate is in no confirmed defect; `None` if that is not settled.
 pub(super) fn why_dropped(store: &Store, id: usize) -> Option<Reason> {
     if let Some(dismissal) = store.entries[id].dismissed.clone() {
@@ -170,6 +177,9 @@ pub(super) fn why_dropped(store: &Store, id: usize) -> Option<Reason> {
             Dismissal::WrongReference => Reason::WrongReference,
             Dismissal::Known(name) => Reason::KnownPattern(name),
             Dismissal::SameAs(name) => Reason::SameAs(name),
+            Dismissal::Unfit(why) if was_not_run(&store.entries[id].found, &why) => {
+                Reason::NotRun(why)
+            }
             Dismissal::Unfit(why) => Reason::Unfit(why),
             Dismissal::Internal(message) => Reason::Internal(message),
         });

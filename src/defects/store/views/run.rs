@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 
 use super::candidate::Shown;
 use super::files::{list_optional, of_defect, reduced_text};
+use super::own::own_names;
 use super::{
     CONFIRMATION, CONFIRMED, EXAMPLES, ISSUE, List, PROBABLE, RECORD, REPORT_JSON, SCRIPT,
 };
@@ -131,7 +132,7 @@ impl RunFolders {
             }
         }
         self.written.retain(|folder, _| folders.contains_key(folder));
-        if has_changed { self.remove_others(store.last_folder) } else { Ok(()) }
+        if has_changed { self.remove_others(store) } else { Ok(()) }
     }
 
     fn write_candidate(
@@ -207,9 +208,10 @@ impl RunFolders {
             // A former defect keeps its evidence, which the store lacks if it was imported.
             Folder::Candidate(_) => vec![EXAMPLES, PROBABLE, REPORT_JSON, ISSUE],
         };
+        let is_ours = own_names(store);
         let fill = |path: &Path| {
-            rendered::write(path, files, &optional)?;
-            rendered::write(path, &BTreeMap::from([(RECORD.to_owned(), json(record))]), &[])
+            rendered::write(path, files, &optional, &is_ours)?;
+            rendered::write_if_changed(&path.join(RECORD), json(record).as_bytes())
         };
         let path = folder.path(&self.root);
         if path.is_dir() {
@@ -234,24 +236,24 @@ impl RunFolders {
         move_here(&from)
     }
 
-    /// Removes the folders that the store has given up. One with a number above `last` is the
-    /// user's.
-    fn remove_others(&self, last: u32) -> Result<(), RecordError> {
-        let kinds = [
-            (names::CANDIDATES, Folder::Candidate as fn(u32) -> Folder),
-            (names::DEFECTS, Folder::Defect),
-        ];
-        for (name, kind) in kinds {
-            let entries = fs::read_dir(self.root.join(name)).into_iter().flatten().flatten();
-            let numbers: Vec<u32> =
-                entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).collect();
-            let others = numbers.into_iter().filter(|&number| number <= last).map(kind);
-            for path in
-                others.filter(|it| !self.written.contains_key(it)).map(|it| it.path(&self.root))
-            {
-                if path.is_dir() {
-                    fs::rename(&path, self.cleared()?).map_err(RecordError::write(&path))?;
-                }
+    /// Removes the folders that the store has given up, or sets them aside if they have files of
+    /// the user. One with a number that the store never had is the user's, and stays.
+    fn remove_others(&self, store: &Store) -> Result<(), RecordError> {
+        let numbers = |name: &str| {
+            let names = rendered::list(&self.root.join(name));
+            names.filter_map(|(name, _)| name.parse().ok()).filter(|&it| it <= store.last_folder)
+        };
+        let candidates = numbers(names::CANDIDATES).map(Folder::Candidate);
+        let others = candidates.chain(numbers(names::DEFECTS).map(Folder::Defect));
+        let others = others.filter(|it| !self.written.contains_key(it));
+
+        let is_ours = own_names(store);
+        for path in others.map(|it| it.path(&self.root)).filter(|it| it.is_dir()) {
+            if rendered::is_all_ours(&path, &is_ours) {
+                // No reader must see half a folder.
+                fs::rename(&path, self.cleared()?).map_err(RecordError::write(&path))?;
+            } else {
+                rendered::give_up(&path, &is_ours)?;
             }
         }
         self.cleared().map(drop)

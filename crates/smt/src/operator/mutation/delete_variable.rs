@@ -1,9 +1,12 @@
 //! Delete variable: other variables of its sort take its places.
 
+use rustc_hash::FxHashSet;
+
 use super::{MutationResult, Mutator};
 use crate::operator::{Context, declarations};
 use crate::smtlib::script::{Command, Script};
-use crate::smtlib::term::TermId;
+use crate::smtlib::symbol::Symbol;
+use crate::smtlib::term::{Head, TermId};
 use msf_support::random::{FuzzRng, pick};
 
 /// "We delete a variable and replace the place where the variable is used in the assert statement
@@ -21,7 +24,13 @@ impl Mutator for DeleteVariable {
         let has_other = |&&(name, sort): &&(_, _)| {
             variables.iter().any(|&(other, own)| own == sort && other != name)
         };
-        let deletable: Vec<_> = variables.iter().filter(has_other).copied().collect();
+        let pinned = find_pinned(script);
+        let deletable: Vec<_> = variables
+            .iter()
+            .filter(has_other)
+            .filter(|(name, _)| !pinned.contains(name))
+            .copied()
+            .collect();
         let Some(&(name, sort)) = pick(rng, &deletable) else { return MutationResult::Skipped };
         let others: Vec<TermId> = variables
             .iter()
@@ -64,6 +73,21 @@ impl Mutator for DeleteVariable {
         hoist_declarations(commands);
         MutationResult::Mutated
     }
+}
+
+/// The names whose uses we cannot all replace: those in text that is kept as it is written, such as
+/// `(as x Int)`, and those with overloads.
+fn find_pinned(script: &Script) -> FxHashSet<Symbol> {
+    let mut seen = FxHashSet::default();
+    let names = script.declarations().map(|it| it.name);
+    let mut pinned: FxHashSet<Symbol> = names.filter(|&name| !seen.insert(name)).collect();
+
+    for index in 0..script.terms.len() as u32 {
+        if let Head::Verbatim(text) = script.terms.head(TermId(index)) {
+            pinned.extend(declarations::words_of(text).map(|(_, word)| word));
+        }
+    }
+    pinned
 }
 
 /// Moves the declarations of variables of built-in sorts before the first definition, so that any

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::expressions::Expressions;
 use crate::smtlib::fragment::Fragment;
@@ -12,6 +12,10 @@ use crate::smtlib::script::{Command, Script};
 use crate::smtlib::signature::{Op, table};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::Head;
+
+/// The first sorts of a seed at which operators such as `=` are instantiated, beside the sort that
+/// is wanted. An operator with two sort variables has the square of it as instances.
+const MOST_SORTS: usize = 64;
 
 /// An operator or function at ground sorts.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,12 +48,11 @@ impl<'a> Applications<'a> {
     /// assertions (constructors, selectors and testers of datatypes among them).
     pub(super) fn of(script: &Script, only: Option<&'a OperatorSet>) -> Self {
         let mut functions: Vec<(Application, Sort)> = Vec::new();
+        let mut known = FxHashSet::default();
         let mut add = |head: Head, parameters: Vec<Sort>, sort: Sort| {
-            let known = |(each, result): &(Application, Sort)| {
-                each.head == head && each.parameters == parameters && *result == sort
-            };
             let is_sorted = sort != Sort::UNKNOWN && !parameters.contains(&Sort::UNKNOWN);
-            if is_sorted && !parameters.is_empty() && !functions.iter().any(known) {
+            if is_sorted && !parameters.is_empty() && known.insert((head, parameters.clone(), sort))
+            {
                 functions.push((
                     Application { head, indices: vec![Vec::new()], parameters, further: None },
                     sort,
@@ -108,7 +111,11 @@ impl<'a> Applications<'a> {
                 _ => ways.push(vec![application]),
             }
         };
-        for instance in table().instances(sort, expressions.sorts()) {
+        let mut sorts: Vec<Sort> = expressions.sorts().iter().copied().take(MOST_SORTS).collect();
+        if expressions.has(sort) && !sorts.contains(&sort) {
+            sorts.push(sort);
+        }
+        for instance in table().instances(sort, &sorts) {
             // Values are no replacements: the paper's operators take arguments.
             let is_wanted = self.only.is_none_or(|only| only.contains(instance.op));
             let is_admitted = is_wanted

@@ -78,8 +78,8 @@ impl Expressions {
         expr: Option<TermId>,
     ) -> Vec<TermId> {
         let Some(typed) = self.of_sort.get(&sort) else { return Vec::new() };
-        let open = typed.open.iter().filter(|&&each| scope.admits(terms, each));
-        typed.closed.iter().chain(open).copied().filter(|&each| Some(each) != expr).collect()
+        let open = scope.admit(terms, &typed.open);
+        typed.closed.iter().chain(&open).copied().filter(|&each| Some(each) != expr).collect()
     }
 
     /// A uniformly drawn one of [`Self::choices`].
@@ -92,21 +92,11 @@ impl Expressions {
         rng: &mut FuzzRng,
     ) -> Option<TermId> {
         let typed = self.of_sort.get(&sort)?;
-        let open = if scope.is_empty() {
-            0
-        } else {
-            typed.open.iter().filter(|&&it| scope.admits(terms, it)).count()
+        let open = scope.admit(terms, &typed.open);
+        let nth = |place: usize| {
+            typed.closed.get(place).or_else(|| open.get(place - typed.closed.len())).copied()
         };
-        let nth = |place: usize| match typed.closed.get(place) {
-            Some(&closed) => Some(closed),
-            None => typed
-                .open
-                .iter()
-                .copied()
-                .filter(|&it| scope.admits(terms, it))
-                .nth(place - typed.closed.len()),
-        };
-        match typed.closed.len() + open {
+        match typed.closed.len() + open.len() {
             0 => None,
             1 => nth(0).filter(|&only| Some(only) != expr),
             // One of them at most is `expr`, so that this ends.

@@ -58,14 +58,11 @@ impl Scope {
         }
     }
 
-    /// Whether nothing is bound here.
-    pub(super) fn is_empty(&self) -> bool {
-        self.variables.is_empty()
-    }
-
-    /// Whether all variables that occur free in a term are bound here.
-    pub(super) fn admits(&self, terms: &Terms, term: TermId) -> bool {
-        terms.is_closed(term)
-            || terms.free(term).all(|(name, sort)| self.variables.get(&name) == Some(&sort))
+    /// Those of some open terms whose free variables are all bound here.
+    pub(super) fn admit(&self, terms: &Terms, open: &[TermId]) -> Vec<TermId> {
+        if self.variables.is_empty() {
+            return Vec::new();
+        }
+        terms.filter_by_free(open, |(name, sort)| self.variables.get(&name) == Some(&sort))
     }
 }

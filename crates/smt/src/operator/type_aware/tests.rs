@@ -45,6 +45,16 @@ fn steps_until(wanted: &str, text: &str, way: Way, random: u64) -> Option<u32> {
 }
 
 #[test]
+fn a_seed_with_a_thousand_sorts_has_mutants() {
+    let about = |i| format!("(declare-sort S{i} 0)(declare-const s{i} S{i})(assert (= s{i} s{i}))");
+    let seed = seed(&(0..1000).map(about).collect::<String>());
+    let settings = Settings::new(Way::Typefuzz);
+
+    let mut chain = seed.chain(&settings);
+    assert!((0..10).all(|number| chain.step(&mut rng_for(1, 0, number))));
+}
+
+#[test]
 fn the_paper_s_figures_are_one_step_from_their_seeds() {
     assert!(one_step(REPLACE, Way::Typefuzz).contains(REPLACED));
     let to_int = "(declare-fun x () String)(assert (> (- (str.to_int (str.++ x x))) 0))(check-sat)";

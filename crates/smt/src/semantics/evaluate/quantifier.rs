@@ -163,6 +163,7 @@ impl Evaluator<'_> {
         sort: Sort,
     ) -> Vec<Value> {
         let terms = self.terms();
+        let bound_here: FxHashSet<Symbol> = binders.iter().map(|&(name, _)| name).collect();
         let mut found = BTreeSet::new();
         let mut seen = FxHashSet::default();
         let mut stack = roots.to_vec();
@@ -173,10 +174,8 @@ impl Evaluator<'_> {
             if !seen.insert(term) {
                 continue;
             }
-            let bound_here =
-                |(name, _): (Symbol, Sort)| binders.iter().any(|&(binder, _)| binder == name);
             if terms.sort(term) == sort
-                && !terms.free(term).any(bound_here)
+                && !terms.free(term).any(|(name, _)| bound_here.contains(&name))
                 && let Ok(value) = self.run(term)
             {
                 found.insert(value);

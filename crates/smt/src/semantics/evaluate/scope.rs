@@ -23,7 +23,7 @@ struct Scope {
 impl Scopes {
     /// Opens a scope. Of a name that is bound twice, the last binding counts.
     pub(super) fn open(&mut self, bindings: impl Iterator<Item = (Symbol, Outcome)>) {
-        let depth = self.scopes.len() as u32 + 1;
+        let depth = self.innermost() + 1;
         let mut scope = Scope::default();
         for (name, outcome) in bindings {
             self.bindings.entry(name).or_default().push((depth, outcome));
@@ -39,6 +39,11 @@ impl Scopes {
                 bindings.pop();
             }
         }
+    }
+
+    /// The depth of the scope that was opened last.
+    pub(super) fn innermost(&self) -> u32 {
+        self.scopes.len() as u32
     }
 
     /// What the name stands for.

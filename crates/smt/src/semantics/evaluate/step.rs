@@ -2,12 +2,13 @@
 //! there.
 
 use super::super::apply::{Call, Connective, Rule, equal, rule};
-use super::super::interpretation::{Function, Partial};
+use super::super::interpretation::{Function, Partial, name_overload};
 use super::super::value::{Value, mentions_languages};
 use super::connective::Progress;
 use super::equality::{all_distinct, all_equal, has_twins};
 use super::literal::literal;
 use super::symbols::Defined;
+use super::verbatim::qualified_name;
 use super::{Arena, Context, Evaluator, Open, Outcome, Scopes};
 use crate::smtlib::signature::{Associativity, Op};
 use crate::smtlib::sort::Sort;
@@ -202,6 +203,16 @@ impl Evaluator<'_> {
                 self.call(name, &sorts, outcomes, term, place);
             }
             Head::Verbatim(text) => {
+                if let Some(name) = qualified_name(text)
+                    && self.symbols.is_overloaded(name)
+                {
+                    let sorts: Vec<Sort> = arguments.iter().map(|&it| terms.sort(it)).collect();
+                    // Definitions are not told apart by their results.
+                    if matches!(self.symbols.defined(name, &sorts), Defined::Not) {
+                        return self.call(name, &sorts, outcomes, term, place);
+                    }
+                }
+
                 let outcome = self.verbatim(text, terms.sort(term), outcomes);
                 self.found(term, place, outcome);
             }
@@ -285,10 +296,8 @@ impl Evaluator<'_> {
         {
             return self.enter(Arena::Script, &[], named, Vec::new(), term, place);
         }
-        if self.symbols.is_overloaded(name) {
-            return self.found(term, place, Err(Open::Silent(name)));
-        }
         if let Some(value) = self.interpretation.value(name)
+            && !self.symbols.is_overloaded(name)
             && matches!(self.symbols.defined(name, &[]), Defined::Not)
         {
             let expected = self.terms().sort(term);
@@ -309,7 +318,12 @@ impl Evaluator<'_> {
         term: TermId,
         place: Option<u32>,
     ) {
+        let expected = self.terms().sort(term);
         match self.symbols.defined(name, sorts) {
+            // The term is of a declaration that differs from the definition only in its result.
+            Defined::Once(it) if it.sort != expected && self.symbols.is_declared(name) => {
+                return self.found(term, place, Err(Open::Unsupported(name)));
+            }
             Defined::Once(definition) => {
                 return self.enter(
                     Arena::Script,
@@ -323,11 +337,9 @@ impl Evaluator<'_> {
             Defined::Ambiguously => return self.found(term, place, Err(Open::Unsupported(name))),
             Defined::Not => {}
         }
-        if self.symbols.is_overloaded(name) {
-            return self.found(term, place, Err(Open::Silent(name)));
-        }
-        let expected = self.terms().sort(term);
-        match self.interpretation.function(name) {
+        let is_overloaded = self.symbols.is_overloaded(name);
+        let key = if is_overloaded { name_overload(name, sorts, expected) } else { name };
+        match self.interpretation.function(key) {
             Some(Function::Body { parameters, body }) if parameters.len() == outcomes.len() => {
                 self.enter(Arena::Model, parameters, *body, outcomes, term, place);
             }

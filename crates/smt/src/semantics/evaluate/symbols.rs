@@ -11,7 +11,7 @@ use crate::smtlib::term::{Head, TermId};
 /// The definitions and named terms of a script. Which `push` level they belong to is not told
 /// apart: a name that has two meanings has none.
 #[derive(Debug, Default)]
-pub(super) struct Symbols<'a> {
+pub(in crate::semantics) struct Symbols<'a> {
     definitions: FxHashMap<Symbol, Vec<&'a Definition>>,
     named: FxHashMap<Symbol, Option<TermId>>,
     /// The declared names, each with its declaration if it has only one.
@@ -28,7 +28,7 @@ pub(super) enum Defined<'a> {
 }
 
 impl<'a> Symbols<'a> {
-    pub(super) fn of(script: &'a Script) -> Self {
+    pub(in crate::semantics) fn of(script: &'a Script) -> Self {
         let mut symbols = Symbols::default();
         for command in &script.commands {
             match command {
@@ -93,9 +93,9 @@ impl<'a> Symbols<'a> {
         self.declared.contains_key(&name)
     }
 
-    /// Whether the script declares this name with several signatures: an interpretation, which
-    /// knows names alone, cannot speak of one of them.
-    pub(super) fn is_overloaded(&self, name: Symbol) -> bool {
+    /// Whether the script declares this name with several signatures: what an interpretation says
+    /// of the name alone is about none of them.
+    pub(in crate::semantics) fn is_overloaded(&self, name: Symbol) -> bool {
         self.declared.get(&name) == Some(&None)
     }
 

@@ -29,6 +29,16 @@ pub(super) fn assert_all(expected: bool, terms: &[&str]) {
 }
 
 #[test]
+fn a_term_with_many_variables_sees_the_last_one_bound_anew() {
+    let names: Vec<String> = (0..2 * MOST_LOOKED_UP).map(|it| format!("v{it}")).collect();
+    let zeros = names.join(" 0)(");
+    let sum = format!("(+ {} last)", names.join(" "));
+    let body = format!("(and (= {sum} 1) (let ((last 2)) (= {sum} 2)) (= {sum} 1))");
+
+    assert_all(true, &[&format!("(let (({zeros} 0) (last 1)) {body})")]);
+}
+
+#[test]
 fn core_and_symbols() {
     assert_all(
         true,

@@ -9,12 +9,20 @@ use super::super::interpretation::Function;
 use super::super::value::{Array, BitVector, Value};
 use super::literal::{MOST_DIGITS, TOO_WIDE};
 use super::{Evaluator, Open, Outcome};
+use crate::smtlib::expression::expression_length;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 
 /// The function in `(_ as-array f)`.
 pub(in crate::semantics) fn array_function(text: Symbol) -> Option<Symbol> {
     let name = text.as_str().strip_prefix("(_ as-array")?.strip_suffix(')')?.trim();
+    Some(Symbol::new(name.trim_matches('|')))
+}
+
+/// The name in `(as name sort)`.
+pub(super) fn qualified_name(text: Symbol) -> Option<Symbol> {
+    let inside = text.as_str().strip_prefix("(as ")?;
+    let name = &inside[..expression_length(inside)?];
     Some(Symbol::new(name.trim_matches('|')))
 }
 
@@ -47,7 +55,7 @@ impl Evaluator<'_> {
                 Ok(Value::Abstract(sort, Symbol::new(name)))
             }
             ("as", _, _, 0) => {
-                let value = self.interpretation.value(Symbol::new(name.trim_matches('|')));
+                let value = qualified_name(text).and_then(|it| self.interpretation.value(it));
                 value.filter(|value| value.sort() == sort).cloned().ok_or(Open::Unsupported(text))
             }
             ("_", "as-array", _, 0) => array_function(text)

@@ -3,7 +3,8 @@
 use rustc_hash::FxHashMap;
 
 use super::super::evaluate::Evaluator;
-use super::super::interpretation::{Function, Interpretation, Partial};
+use super::super::evaluate::symbols::Symbols;
+use super::super::interpretation::{Function, Interpretation, Partial, name_overload};
 use super::super::value::Value;
 use crate::smtlib::script::{Command, Definition, Script};
 use crate::smtlib::signature::table;
@@ -20,6 +21,7 @@ pub(super) fn interpretation(
 ) -> Interpretation {
     let Script { mut commands, mut terms } = parsed;
     predicates_of_bits(&mut commands, &mut terms, script);
+    let symbols = Symbols::of(script);
     let mut values = Vec::new();
     let mut found = Interpretation::over(terms);
     for &(name, sort) in elements {
@@ -30,10 +32,10 @@ pub(super) fn interpretation(
             Command::Declare(declared) if declared.parameters.is_empty() => {
                 found.add_element(declared.sort, declared.name);
             }
-            Command::Define(definition) => define(&mut found, definition),
+            Command::Define(definition) => define(&mut found, definition, &symbols),
             Command::DefineRecursive(list) => {
                 for definition in list {
-                    define(&mut found, definition);
+                    define(&mut found, definition, &symbols);
                 }
             }
             Command::GetValue(pair) => values.extend(<[TermId; 2]>::try_from(pair)),
@@ -67,8 +69,13 @@ fn predicates_of_bits(commands: &mut [Command], terms: &mut Terms, script: &Scri
     }
 }
 
-fn define(found: &mut Interpretation, definition: Definition) {
-    let Definition { name, parameters, body, .. } = definition;
+fn define(found: &mut Interpretation, definition: Definition, symbols: &Symbols<'_>) {
+    let Definition { mut name, parameters, sort, body } = definition;
+    if symbols.is_overloaded(name) {
+        let sorts: Vec<Sort> = parameters.iter().map(|&(_, sort)| sort).collect();
+        name = name_overload(name, &sorts, sort);
+    }
+
     match Partial::named(name.as_str()) {
         Some(partial) => found.set_free(partial, Function::Body { parameters, body }),
         None => found.set_function(name, Function::Body { parameters, body }),
@@ -176,6 +183,24 @@ mod tests {
                 .values()
                 .is_empty()
         );
+    }
+
+    #[test]
+    fn each_overload_has_its_own_value() {
+        let text = "(declare-const c Int)(declare-const c Real)(declare-fun f (Int) Int)\
+                    (declare-fun f (Int) Bool)(declare-fun f (Real) Int)\
+                    (assert (= (as c Int) 1))(assert (= (as c Real) 2.0))\
+                    (assert ((as f Bool) ((as f Int) 0)))(assert (= (f 0.5) 7))";
+        let model = "((define-fun c () Real 2.0)(define-fun c () Int 1)\
+                     (define-fun f ((i Int)) Bool (= i 3))(define-fun f ((i Int)) Int 3)\
+                     (define-fun f ((r Real)) Int 7))";
+        let script = Script::read(text);
+        let found = read(model, "model", &script, Dialect::SmtLib26).unwrap();
+
+        let mut evaluator = Evaluator::new(&script, &found);
+        for assertion in script.assertions() {
+            assert_eq!(evaluator.value(assertion), Ok(Value::Bool(true)));
+        }
     }
 
     #[test]

@@ -70,3 +70,17 @@ fn terms_that_no_command_uses_do_not_count() {
     other.terms.numeral(5);
     assert_eq!(canonical_hash(&one), canonical_hash(&other));
 }
+
+#[test]
+fn a_chain_that_is_too_long_to_refine_still_differs_from_another() {
+    let names: Vec<String> = (0..=6000).map(|it| format!("v{it}")).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let mut links: Vec<_> = (0..6000).map(|it| (it, it + 1)).collect();
+    let chain = relation(&names, &links);
+
+    links[3000] = (3001, 3000);
+    assert_ne!(canonical_hash(&chain), canonical_hash(&relation(&names, &links)));
+
+    let short = relation(&names[..50], &links[..49]);
+    assert_eq!(canonical_hash(&short), hash_without_bound(&short));
+}

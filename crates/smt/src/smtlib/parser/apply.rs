@@ -27,6 +27,9 @@ impl Parser<'_> {
                     .find(|each| each.parameters.is_empty() && each.variables == 0);
                 let constant = constant.and_then(|constant| constant.result.ground());
                 if let Some(sort) = constant.or_else(|| self.function_sort(name)) {
+                    if self.is_ambiguous(name, &[]) {
+                        return self.keep_ambiguous(name, sort, self.values.len(), token.start);
+                    }
                     return Ok(self.terms.constant(self.scope.symbol(name), sort));
                 }
             }
@@ -84,6 +87,9 @@ impl Parser<'_> {
         let declared =
             self.scope.overloads(name).find_map(|function| result_sort(function, &self.sorts));
         if let Some(sort) = declared {
+            if self.is_ambiguous(name, &self.sorts) {
+                return self.keep_ambiguous(name, sort, base, offset);
+            }
             return Ok(self.function(self.scope.symbol(name), sort, base));
         }
         for &reading in self.scope.readings(name) {
@@ -114,6 +120,37 @@ impl Parser<'_> {
         Err(self.misapplied(name, &[], offset))
     }
 
+    /// Whether overloads with different results take these arguments. Constructors that share a
+    /// name do not count.
+    fn is_ambiguous(&self, name: NameId, sorts: &[Sort]) -> bool {
+        let overloads = || self.scope.overloads(name);
+        if overloads().nth(1).is_none() || overloads().all(|it| it.constructor) {
+            return false;
+        }
+
+        let mut results = overloads().filter_map(|it| result_sort(it, sorts));
+        results.next().is_some_and(|first| results.any(|it| it != first))
+    }
+
+    /// Lenient parsing keeps such a name as it is written, so that we choose no overload for the
+    /// solver.
+    fn keep_ambiguous(
+        &mut self,
+        name: NameId,
+        sort: Sort,
+        base: usize,
+        offset: u32,
+    ) -> Parsed<TermId> {
+        if self.lenient {
+            let arguments = self.values[base..].to_vec();
+            return Ok(self.kept(name, sort, &arguments));
+        }
+
+        let symbol = self.scope.symbol(name);
+        let found = format!("{symbol}, which is declared with several sorts");
+        Err(Fault::new(offset, found, format!("(as {symbol} sort)")))
+    }
+
     pub(super) fn collect_sorts(&mut self, base: usize) {
         self.sorts.clear();
         self.sorts.extend(self.values[base..].iter().map(|&value| self.terms.sort(value)));
@@ -131,7 +168,7 @@ impl Parser<'_> {
         let count = self.sorts.len();
         match reading.form {
             Form::Plain => {
-                if let Some(sort) = signature.apply(&[], &self.sorts) {
+                if let Some(sort) = self.known_sorts.apply(reading.op, &[], &self.sorts) {
                     return Some(self.terms.apply(reading.op, &self.values[base..], sort));
                 }
                 let omitted =
@@ -227,7 +264,9 @@ impl Parser<'_> {
             for reading in
                 self.scope.readings(name).iter().filter(|reading| reading.form == Form::Plain)
             {
-                let Some(sort) = reading.op.signature().apply(given, &self.sorts) else { continue };
+                let Some(sort) = self.known_sorts.apply(reading.op, given, &self.sorts) else {
+                    continue;
+                };
                 for position in 0..self.sorts.len() {
                     let value = self.values[base + position];
                     if self.terms.sort(value) != self.sorts[position] {
@@ -344,10 +383,11 @@ impl Parser<'_> {
             let standard = table().canonical(known).map_or(known, |op| op.name());
             format!("did you mean {standard}?")
         });
-        let was_declared = self
-            .commands
-            .iter()
-            .any(|it| matches!(it, Command::Declare(it) if it.name.as_str() == symbol));
+        let was_declared = self.scope.is_free(name)
+            && self
+                .commands
+                .iter()
+                .any(|it| matches!(it, Command::Declare(it) if it.name.as_str() == symbol));
         let suggestion = was_declared
             .then(|| {
                 "a pop or reset has removed its declaration; see :global-declarations".to_owned()

@@ -239,15 +239,12 @@ impl Parser<'_> {
         token: Token,
         function: Function,
     ) -> Parsed<()> {
-        // Datatypes may share the name of a constructor.
-        let is_overload = function.constructor
-            && self.scope.overloads(name).all(|it| it.result != function.result);
-        if !self.lenient && !is_overload && self.scope.is_declared(name, &function.parameters) {
+        if !self.lenient && self.scope.is_declared(name, &function.parameters, &function.result) {
             let found = format!("a second declaration of {}", self.scope.symbol(name));
             return Err(Fault::new(
                 token.start,
                 found,
-                "a name that is not declared with these parameters",
+                "a name that is not declared with these sorts",
             ));
         }
         self.scope.declare(name, function);

@@ -184,7 +184,7 @@ impl<'a> Parser<'a> {
         self.member(datatype, name, token, parameters, datatype.sort(), true)?;
         // The tester's name is no slice of the text: it lives as long as its symbol.
         let tester = self.scope.name(Symbol::new(&format!("is-{text}")).as_str());
-        if self.scope.is_declared(tester, &[datatype.sort()]) {
+        if self.scope.is_declared(tester, &[datatype.sort()], &SortPattern::Sort(Sort::BOOL)) {
             return Ok(());
         }
         self.member(

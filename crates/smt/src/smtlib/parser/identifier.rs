@@ -189,11 +189,16 @@ impl Parser<'_> {
         });
         let constant = self.scope.meaning(name) == Meaning::Constant(sort);
         let kept = text == "seq.empty" || self.is_qualified_extension(name, sort);
-        if !declared && !constant && !kept && !self.lenient {
+        let qualified = self.qualified_text(name, sort);
+        if declared || constant || kept || self.lenient {
+            return Ok(self.verbatim(qualified, sort, &[]));
+        }
+
+        if self.scope.is_free(name) {
             return Err(self.unknown(name, symbol.start));
         }
-        let text = self.qualified_text(name, sort);
-        Ok(self.verbatim(text, sort, &[]))
+        let expected = format!("a sort that {text} is declared with");
+        Err(Fault::new(offset, qualified.as_str(), expected))
     }
 
     fn qualified_text(&self, name: NameId, sort: Sort) -> Symbol {

@@ -180,13 +180,21 @@ impl<'a> Scope<'a> {
         self.set(name, Meaning::Functions(self.functions.len() as u32 - 1));
     }
 
-    /// Whether a function of this name with these parameters is declared already.
-    pub(super) fn is_declared(&self, name: NameId, parameters: &[SortPattern]) -> bool {
+    /// Whether a function of this name and signature is declared already. Z3 and cvc5 tell
+    /// overloads apart by their results too.
+    pub(super) fn is_declared(
+        &self,
+        name: NameId,
+        parameters: &[SortPattern],
+        result: &SortPattern,
+    ) -> bool {
         match self.meaning(name) {
             Meaning::Free | Meaning::Bound(_) => false,
-            Meaning::Constant(_) => parameters.is_empty(),
+            Meaning::Constant(sort) => {
+                parameters.is_empty() && (sort == Sort::UNKNOWN || result.ground() == Some(sort))
+            }
             Meaning::Functions(_) => {
-                self.overloads(name).any(|function| function.parameters == parameters)
+                self.overloads(name).any(|it| it.parameters == parameters && it.result == *result)
             }
         }
     }

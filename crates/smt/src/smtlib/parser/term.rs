@@ -212,7 +212,7 @@ impl Parser<'_> {
                 let name = self.scope.name(self.symbol_text(token, "a symbol")?);
                 self.constant(name, token)
             }
-            TokenKind::String => self.string(token),
+            TokenKind::String => Ok(self.string(token)),
             TokenKind::Numeral => Ok(self.numeral(self.text(token))),
             TokenKind::Decimal if self.text(token).ends_with('.') => {
                 Ok(self.number(&format!("{}0", self.text(token)), LiteralKind::Decimal))
@@ -225,17 +225,11 @@ impl Parser<'_> {
         }
     }
 
-    fn string(&mut self, token: Token) -> Parsed<TermId> {
+    fn string(&mut self, token: Token) -> TermId {
         let source = &self.text[token.start as usize + 1..token.end as usize - 1];
         self.words.clear();
-        literal::read(source, self.dialect, &mut self.words).map_err(|character| {
-            Fault::new(
-                token.start,
-                format!("the character {character:?} in a string"),
-                "code points up to 2FFFF",
-            )
-        })?;
-        Ok(self.terms.string(&self.words))
+        literal::read(source, self.dialect, &mut self.words);
+        self.terms.string(&self.words)
     }
 
     fn bits(&mut self, token: Token, kind: LiteralKind, width: u32) -> TermId {

@@ -71,7 +71,38 @@ fn syntax_errors_have_a_place() {
         @"t.smt2:1:6: found (pop 1) with 0 levels open, expected no more than the open levels"
     );
     insta::assert_snapshot!(error("(declare-const x Int)\n(declare-const x Int)"),
-        @"t.smt2:2:16: found a second declaration of x, expected a name that is not declared with these parameters");
+        @"t.smt2:2:16: found a second declaration of x, expected a name that is not declared with these sorts");
+}
+
+#[test]
+fn a_name_that_is_overloaded_by_its_result_needs_its_sort() {
+    let declared = "(declare-const c Int)(declare-const c Bool)\
+                    (declare-fun f (Int) Int)(declare-fun f (Int) Bool)\n";
+    Script::read(&format!("{declared}(assert (= (as c Bool) ((as f Bool) (as c Int))))"));
+
+    for (assertion, said) in [
+        ("c", "found c, which is declared with several sorts, expected (as c sort)"),
+        ("(f 1)", "found f, which is declared with several sorts, expected (as f sort)"),
+        ("(= 1.0 (as c Real))", "found (as c Real), expected a sort that c is declared with"),
+    ] {
+        let text = format!("{declared}(assert {assertion})\n");
+        assert!(error(&text).ends_with(said), "{}", error(&text));
+
+        let kept = parse_lenient(&text, "", &ParseOptions::default()).unwrap();
+        assert!(kept.print().ends_with(&format!("(assert {assertion})\n")));
+    }
+}
+
+#[test]
+fn an_overloaded_name_is_printed_with_its_sort() {
+    for (between, printed) in [("", "(as c Bool)"), ("(pop 1)", "c"), ("(exit)", "c")] {
+        let text = format!("(push 1)(declare-const c Int){between}(declare-const c Bool)");
+        let mut script = Script::read(&text);
+        let constant = script.terms.constant(Symbol::new("c"), Sort::BOOL);
+        script.commands.push(Command::Assert(constant));
+
+        assert!(script.print().ends_with(&format!("(assert {printed})\n")), "{between}");
+    }
 }
 
 #[test]

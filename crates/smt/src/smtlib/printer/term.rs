@@ -43,7 +43,11 @@ impl Printer<'_> {
         let terms = self.terms;
         let op = match terms.head(term) {
             Head::Literal(kind) => return self.literal(kind, terms.text(term)),
-            Head::Constant(name) | Head::Bound(name) => {
+            Head::Constant(name) => {
+                self.write_declared(name, term);
+                return Ok(());
+            }
+            Head::Bound(name) => {
                 self.symbol(name);
                 return Ok(());
             }
@@ -96,11 +100,12 @@ impl Printer<'_> {
         let arguments = self.terms.arguments(term);
         match self.terms.head(term) {
             Head::Literal(kind) => return self.literal(kind, self.terms.text(term)),
-            Head::Constant(name) | Head::Bound(name) => self.symbol(name),
+            Head::Constant(name) => self.write_declared(name, term),
+            Head::Bound(name) => self.symbol(name),
             Head::Operator(op) => return self.operator(op, self.terms.indices(term), arguments),
             Head::Function(name) => {
                 self.out.push('(');
-                self.symbol(name);
+                self.write_declared(name, term);
                 self.stack_arguments(arguments);
             }
             Head::Verbatim(text) if arguments.is_empty() => self.out.push_str(text.as_str()),

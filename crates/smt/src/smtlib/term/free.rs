@@ -2,7 +2,7 @@
 
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
-use super::super::variable_set::VariableSet;
+use super::super::variable_set::{VariableSet, VariableSets};
 use super::{Head, Parts, TermId, Terms};
 
 impl Terms {
@@ -10,48 +10,38 @@ impl Terms {
     /// that nested binders cost one union each.
     pub(super) fn free_of(&mut self, parts: &Parts<'_>) -> VariableSet {
         let Terms { nodes, variables, .. } = self;
-        let set_of = |term: TermId| nodes[term.0 as usize].free;
-        match parts.head {
-            Head::Bound(name) => return variables.single((name, parts.sort)),
-            Head::Let => {
-                // The bound terms are outside the scope of the names; only the body is inside.
-                let Some((&body, values)) = parts.arguments.split_last() else {
-                    return VariableSet::EMPTY;
-                };
-                let inside = variables
-                    .without(set_of(body), |name| parts.binders.iter().any(|each| each.0 == name));
-                return values
-                    .iter()
-                    .fold(inside, |set, &value| variables.union(set, set_of(value)));
+        let of_term = |_: &VariableSets, term: &TermId| nodes[term.0 as usize].free;
+        let of_binder = |sets: &VariableSets, &(name, _): &(Symbol, Sort)| sets.find_named(name);
+
+        match (parts.head, parts.arguments) {
+            (Head::Bound(name), _) => variables.single((name, parts.sort)),
+            // The bound terms are outside the scope of the names; only the body is inside.
+            (Head::Let, [values @ .., body]) => {
+                let bound = variables.unite(parts.binders, &of_binder);
+                let inside = variables.without(of_term(variables, body), bound);
+                let outside = variables.unite(values, &of_term);
+                variables.union(inside, outside)
             }
-            Head::Match => {
-                // A pattern's variables are the words of its text; constructors among them are
-                // never `Bound`.
-                let Some((&scrutinee, bodies)) = parts.arguments.split_first() else {
-                    return VariableSet::EMPTY;
-                };
-                let mut set = set_of(scrutinee);
-                for (&body, (pattern, _)) in bodies.iter().zip(parts.binders) {
-                    let inside = variables.without(set_of(body), |name| {
-                        pattern_binds(pattern.as_str(), name.as_str())
-                    });
+            // A pattern's variables are the words of its text; constructors among them are never
+            // `Bound`.
+            (Head::Match, [scrutinee, bodies @ ..]) => {
+                let mut set = of_term(variables, scrutinee);
+                for (body, (pattern, _)) in bodies.iter().zip(parts.binders) {
+                    let words =
+                        split_pattern(pattern.as_str()).map(Symbol::new).collect::<Vec<_>>();
+                    let bound = variables.unite(&words, &|sets, &word| sets.find_named(word));
+                    let inside = variables.without(of_term(variables, body), bound);
                     set = variables.union(set, inside);
                 }
-                return set;
+                set
             }
-            _ => {}
-        }
-        let mut set = VariableSet::EMPTY;
-        for &argument in parts.arguments {
-            let free = set_of(argument);
-            if free != VariableSet::EMPTY {
-                set = variables.union(set, free);
+            (Head::Forall | Head::Exists | Head::Binder(_), bodies) => {
+                let inside = variables.unite(bodies, &of_term);
+                let bound = variables.unite(parts.binders, &of_binder);
+                variables.without(inside, bound)
             }
+            (_, arguments) => variables.unite(arguments, &of_term),
         }
-        if matches!(parts.head, Head::Forall | Head::Exists | Head::Binder(_)) {
-            set = variables.without(set, |name| parts.binders.iter().any(|each| each.0 == name));
-        }
-        set
     }
 
     /// Whether no variable that is bound outside `term` occurs in it, so that the term may stand
@@ -65,6 +55,20 @@ impl Terms {
         self.variables.members(self.nodes[term.0 as usize].free)
     }
 
+    /// The terms of which all free variables pass a test. It is quick also where many terms have
+    /// nearly the same many variables, as nested `let`s do.
+    pub fn filter_by_free(
+        &self,
+        terms: &[TermId],
+        test: impl Fn((Symbol, Sort)) -> bool,
+    ) -> Vec<TermId> {
+        let mut known = rustc_hash::FxHashMap::default();
+        let passes = |term: &TermId| {
+            self.variables.all_pass(self.nodes[term.0 as usize].free, &test, &mut known)
+        };
+        terms.iter().copied().filter(passes).collect()
+    }
+
     /// The bound variables that occur free in `term`, sorted.
     pub fn free_variables(&self, term: TermId) -> Vec<(Symbol, Sort)> {
         let mut free: Vec<(Symbol, Sort)> = self.free(term).collect();
@@ -75,14 +79,17 @@ impl Terms {
 
 /// Whether the word `name` stands in the text of a `match` pattern, with or without bars.
 pub fn pattern_binds(pattern: &str, name: &str) -> bool {
+    split_pattern(pattern).any(|word| word == name)
+}
+
+fn split_pattern(pattern: &str) -> impl Iterator<Item = &str> {
     // Words outside bars alternate with the contents of bars.
-    pattern.split('|').enumerate().any(|(position, piece)| {
-        if position % 2 == 1 {
-            piece == name
-        } else {
-            // The empty name needs bars, so an empty word here is only a gap.
-            piece.split(['(', ')', ' ']).any(|word| !word.is_empty() && word == name)
-        }
+    pattern.split('|').enumerate().flat_map(|(position, piece)| {
+        let has_bars = position % 2 == 1;
+        let words = piece.split(move |it: char| !has_bars && matches!(it, '(' | ')' | ' '));
+
+        // The empty name needs bars, so an empty word outside them is only a gap.
+        words.filter(move |word| has_bars || !word.is_empty())
     })
 }
 

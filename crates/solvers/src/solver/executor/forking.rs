@@ -152,7 +152,15 @@ impl Forking {
         let Some(server) = self.server(&mut state(), &kind, task, patience, interrupt)? else {
             return Ok(None);
         };
-        let scratch = task.scratch().map_err(std::io::Error::other)?;
+        let give_up_server = || {
+            let mut state = state();
+            // Another thread may have replaced it already.
+            if matches!(&*state, State::Serving(current) if Arc::ptr_eq(current, &server)) {
+                *state = State::Waiting(RUNS_BEFORE_SERVER);
+            }
+        };
+
+        let scratch = server.make_folder(task.script).inspect_err(|_| give_up_server())?;
         let fork = Fork {
             folder: scratch.path(),
             skipped: kind.header.as_ref().map_or(0, String::len),
@@ -161,13 +169,7 @@ impl Forking {
             covering,
             sampling,
         };
-        server.run(fork, limits, interrupt).map(Some).inspect_err(|_| {
-            let mut state = state();
-            // Another thread may have replaced it already.
-            if matches!(&*state, State::Serving(current) if Arc::ptr_eq(current, &server)) {
-                *state = State::Waiting(RUNS_BEFORE_SERVER);
-            }
-        })
+        server.run(fork, limits, interrupt).map(Some).inspect_err(|_| give_up_server())
     }
 
     fn state_of(&self, kind: &ServerKey) -> Arc<Mutex<State>> {
@@ -210,6 +212,7 @@ impl Forking {
             arguments: kind.arguments.clone(),
             environment: kind.environment.clone(),
             clear_environment: task.command.clear_environment,
+            writable: task.command.writable.clone(),
             ..Command::new(&task.command.program)
         };
         let started = Server::start(

@@ -10,6 +10,7 @@ use parking_lot::Mutex;
 use super::{RunOptions, Solver};
 use crate::solver::answer::Answer;
 use crate::solver::executor::NewProcess;
+use crate::solver::file_options::names_path;
 use crate::solver::process::{Command, Exit, Interrupt, Limits, Run};
 use crate::solver::profile::Version;
 
@@ -24,6 +25,11 @@ const TIME_LIMITS: [&str; 6] =
 /// Whether a solver takes a command, by the command's text.
 pub(super) type KnownCommands = Mutex<HashMap<String, bool>>;
 
+/// Whether cvc5 reads a printed script only with `--arrays-exp`.
+pub fn needs_expert_arrays(text: &str) -> bool {
+    ["(as const ", "(eqrange "].iter().any(|it| text.contains(it))
+}
+
 impl Solver {
     /// The command that solves the script `text`, which is in `script_file`.
     pub fn command_for(&self, text: &str, script_file: &Path, mut options: RunOptions) -> Command {
@@ -35,7 +41,7 @@ impl Solver {
             !self.profile.incremental.is_empty() && text.split("\n(reset)").any(is_incremental);
         let mut command = self.command_with(script_file, options);
         // This expert option changes how cvc5 solves every script.
-        if self.has_safe_mode() && ["(as const ", "(eqrange "].iter().any(|it| text.contains(it)) {
+        if self.has_safe_mode() && needs_expert_arrays(text) {
             command.arguments.insert(self.profile.arguments.len(), "--arrays-exp".into());
         }
         command
@@ -71,8 +77,13 @@ impl Solver {
         self.profile.family() == "yices"
     }
 
-    /// Whether the solver takes this command by itself. It is tried once.
+    /// Whether the solver takes this command by itself. It is tried once, unless the trial could
+    /// write outside its folder.
     pub fn knows(&self, command: &str) -> bool {
+        if names_path(command) {
+            return false;
+        }
+
         let mut known = self.known_commands.lock();
         *known.entry(command.to_owned()).or_insert_with(|| {
             let mut plain = Solver { executor: Arc::new(NewProcess), ..self.clone() };

@@ -2,9 +2,15 @@
 //!
 //! A run begins only if the budget can pay for all earlier runs, with the unfinished ones at their
 //! limits. So any number of jobs passes the budget by one run at most.
+//!
+//! Our own work between the runs may have an allowance too. On a large script it can take longer
+//! than the solvers do.
 
+use std::collections::HashMap;
+use std::thread::ThreadId;
 use std::time::Duration;
 
+use nix::time::ClockId;
 use parking_lot::{Condvar, Mutex};
 
 /// A solver is stopped a little after its limit, which must not count as an overdraft.
@@ -13,6 +19,8 @@ const TOLERANCE: Duration = Duration::from_millis(100);
 #[derive(Debug)]
 pub(super) struct Budget {
     total: Duration,
+    /// The CPU time that the threads which ask for runs may take themselves.
+    own_allowance: Duration,
     state: Mutex<State>,
     run_ended: Condvar,
 }
@@ -23,6 +31,18 @@ struct State {
     /// The limits of the unfinished runs.
     reserved: Duration,
     has_refused: bool,
+    own_spent: Duration,
+    /// The CPU time of each thread when it last asked for a run. That of the whole process would
+    /// include the work of a program that uses our library.
+    thread_times: HashMap<ThreadId, Duration>,
+}
+
+impl State {
+    fn charge_own_work(&mut self) {
+        let now = ClockId::CLOCK_THREAD_CPUTIME_ID.now().map(Duration::from).unwrap_or_default();
+        let before = self.thread_times.insert(std::thread::current().id(), now);
+        self.own_spent += now.saturating_sub(before.unwrap_or(now));
+    }
 }
 
 /// An unfinished run. The budget pays its `cost` when this is dropped.
@@ -34,8 +54,8 @@ pub(super) struct Reservation<'a> {
 }
 
 impl Budget {
-    pub(super) fn new(total: Duration) -> Self {
-        Budget { total, state: Mutex::default(), run_ended: Condvar::new() }
+    pub(super) fn new(total: Duration, own_allowance: Duration) -> Self {
+        Budget { total, own_allowance, state: Mutex::default(), run_ended: Condvar::new() }
     }
 
     pub(super) fn spent(&self) -> Duration {
@@ -54,7 +74,8 @@ impl Budget {
 
         let mut state = self.state.lock();
         self.run_ended.wait_while(&mut state, is_open);
-        if !can_pay(&state) {
+        state.charge_own_work();
+        if !can_pay(&state) || state.own_spent > self.own_allowance {
             state.has_refused = true;
             return None;
         }
@@ -84,9 +105,23 @@ mod tests {
     use super::*;
 
     #[test]
+    fn our_own_work_between_runs_uses_up_its_allowance() {
+        let allowance = Duration::from_millis(20);
+        let budget = Budget::new(Duration::MAX, allowance);
+        assert!(budget.reserve(Duration::ZERO).is_some());
+
+        let read_clock = || Duration::from(ClockId::CLOCK_THREAD_CPUTIME_ID.now().unwrap());
+        let end = read_clock() + 2 * allowance;
+        while read_clock() < end {}
+
+        assert!(budget.reserve(Duration::ZERO).is_none());
+        assert!(budget.has_refused());
+    }
+
+    #[test]
     fn any_number_of_jobs_uses_the_whole_budget_and_passes_it_by_one_run_at_most() {
         for (cost, expected) in [(4.0, 12), (1.0, 11)] {
-            let budget = Budget::new(Duration::from_secs(10));
+            let budget = Budget::new(Duration::from_secs(10), Duration::MAX);
             let work = || {
                 while let Some(mut run) = budget.reserve(Duration::from_secs(4)) {
                     std::thread::yield_now();

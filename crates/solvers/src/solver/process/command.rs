@@ -77,6 +77,8 @@ pub struct Command {
     pub clear_environment: bool,
     /// The folder in which it runs; ours if `None`.
     pub folder: Option<PathBuf>,
+    /// If set, it writes only below its own folder and these, and its own is its `TMPDIR`.
+    pub writable: Option<Vec<PathBuf>>,
     /// Descriptors to pass on, each with its number in the child (3 or more). Ours are closed once
     /// the child runs, so that a pipe ends when the child does.
     pub inherited: Vec<(RawFd, OwnedFd)>,
@@ -110,6 +112,7 @@ impl Command {
             environment: Vec::new(),
             clear_environment: false,
             folder: None,
+            writable: None,
             inherited: Vec::new(),
             graceful: None,
             observer: None,
@@ -141,6 +144,13 @@ impl Command {
     #[must_use]
     pub fn in_folder(mut self, folder: impl Into<PathBuf>) -> Self {
         self.folder = Some(folder.into());
+        self
+    }
+
+    /// Lets it write only below its own folder and `further` ones, as every solver must.
+    #[must_use]
+    pub fn confine(mut self, further: impl IntoIterator<Item = PathBuf>) -> Self {
+        self.writable = Some(further.into_iter().collect());
         self
     }
 

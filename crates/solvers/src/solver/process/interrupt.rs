@@ -16,6 +16,9 @@ use super::{Limits, ProcessError, Run};
 /// How often the user's wish and the deadline are looked at.
 const LOOK_INTERVAL: Duration = Duration::from_millis(20);
 
+/// Some of our own work does not shrink with the budget, such as reading a solver's symbols.
+const LEAST_OWN_ALLOWANCE: Duration = Duration::from_secs(10);
+
 /// A cloneable flag: once it is set, by a signal or by [`set`](Interrupt::set), running processes
 /// are killed promptly.
 #[derive(Clone, Debug, Default)]
@@ -61,7 +64,16 @@ impl Interrupt {
     /// counts as set once the budget has refused a run. Without a `total`, it only counts the time.
     #[must_use]
     pub fn with_budget(&self, total: Option<Duration>) -> Interrupt {
-        let budget = Budget::new(total.unwrap_or(Duration::MAX));
+        self.paid_by(Budget::new(total.unwrap_or(Duration::MAX), Duration::MAX))
+    }
+
+    /// The same, but runs are also refused once our own work between them has taken as much again.
+    pub fn with_budget_for_own_work_too(&self, total: Option<Duration>) -> Interrupt {
+        let total = total.unwrap_or(Duration::MAX);
+        self.paid_by(Budget::new(total, total.max(LEAST_OWN_ALLOWANCE)))
+    }
+
+    fn paid_by(&self, budget: Budget) -> Interrupt {
         Interrupt { flag: Arc::clone(&self.flag), budget: Some(Arc::new(budget)) }
     }
 

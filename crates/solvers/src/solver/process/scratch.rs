@@ -61,10 +61,27 @@ impl Scratch {
     }
 
     fn at(medium: Medium) -> Result<Self, ProcessError> {
-        static NEXT: AtomicU64 = AtomicU64::new(0);
         let root = Root::shared(medium)
             .map_err(|(folder, source)| ProcessError::Scratch { folder, source })?;
-        let path = root.path.join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
+        Self::below(&root.path.clone(), root)
+    }
+
+    /// Makes a folder inside this one, with a file of this name. Unlike [`Scratch::write`] it
+    /// cannot move to the disk, so it fails where the memory has little room left.
+    pub(super) fn make_inner(&self, name: &str, text: &[u8]) -> Result<Self, ProcessError> {
+        if self.root.medium == Medium::Memory && Medium::best() == Medium::Disk {
+            let source = io::ErrorKind::StorageFull.into();
+            return Err(ProcessError::Scratch { folder: self.path.clone(), source });
+        }
+
+        let mut inner = Self::below(&self.path, Arc::clone(&self.root))?;
+        inner.write_here(name, text)?;
+        Ok(inner)
+    }
+
+    fn below(parent: &Path, root: Arc<Root>) -> Result<Self, ProcessError> {
+        static NEXT: AtomicU64 = AtomicU64::new(0);
+        let path = parent.join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
         fs::create_dir(&path)
             .map_err(|source| ProcessError::Scratch { folder: path.clone(), source })?;
         Ok(Scratch { path, written: Vec::new(), root })

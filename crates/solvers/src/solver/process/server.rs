@@ -78,7 +78,7 @@ pub(crate) enum NotServed {
 /// What a child is to do.
 #[derive(Clone, Copy)]
 pub(crate) struct Fork<'a> {
-    /// Its folder, which holds the script.
+    /// Its folder, from [`Server::make_folder`].
     pub(crate) folder: &'a Path,
     /// Bytes at the script's beginning that the server's preamble stood for.
     pub(crate) skipped: usize,
@@ -99,7 +99,8 @@ pub(crate) struct Server {
     line: Mutex<Line>,
     /// The persistent children without a script, the most recently used last.
     waiting: Mutex<Vec<Forked>>,
-    _scratch: Scratch,
+    /// It and its children are confined to this folder, so theirs lie in it.
+    scratch: Scratch,
 }
 
 /// What one thread at a time may use of a server.
@@ -148,6 +149,8 @@ impl Server {
             .in_folder(scratch.path())
             .inherit(CONTROL_DESCRIPTOR, theirs)
             .inherit(LIBRARY_DESCRIPTOR, library.into())
+            // Each child has another folder, but the server's variables.
+            .env("TMPDIR", ".")
             .env("MULSTRINGFUZZ_SERVER", features.join(" "))
             .env("LD_PRELOAD", format!("/proc/self/fd/{LIBRARY_DESCRIPTOR}"))
             // Or each child would look the same symbols up again.
@@ -177,7 +180,7 @@ impl Server {
             printed: Vec::new(),
             line: Mutex::new(line),
             waiting: Mutex::default(),
-            _scratch: scratch,
+            scratch,
         };
         let reply = server.line.lock().reply(interrupt)?;
         match reply {
@@ -207,6 +210,11 @@ impl Server {
     pub(crate) fn mapped_files(&self) -> Vec<PathBuf> {
         let maps = std::fs::read_to_string(format!("/proc/{}/maps", self.pid)).unwrap_or_default();
         maps.lines().filter_map(|line| Some(line[line.find('/')?..].into())).collect()
+    }
+
+    /// Makes the folder in which a child can run `script`.
+    pub(crate) fn make_folder(&self, script: &str) -> io::Result<Scratch> {
+        self.scratch.make_inner(SCRIPT, script.as_bytes()).map_err(io::Error::other)
     }
 
     /// Gives a script to a waiting child or a new one, and watches it as [`run`](super::run) does.

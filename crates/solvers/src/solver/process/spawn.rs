@@ -1,5 +1,5 @@
 //! Starts a child process: `clone` that shares our memory until `exec`, as `posix_spawn` does, but
-//! with the process group, death signal, limits and descriptors that a run needs.
+//! with the process group, death signal, limits, descriptors and confinement that a run needs.
 //!
 //! `fork` would copy our page tables for every run (milliseconds for a search's heap);
 //! `posix_spawn` cannot set limits or a death signal. Between `clone` and `exec` the child runs on
@@ -21,6 +21,7 @@ use nix::unistd::{Pid, pipe2};
 use super::brand::Brand;
 use super::cgroup::Cgroup;
 use super::clone::clone;
+use super::confinement;
 use super::sanitizer;
 use super::shortage::patiently;
 use super::{Command, Limits, Observer, ProcessError};
@@ -62,6 +63,8 @@ struct Plan {
     /// one.
     first_free: RawFd,
     rlimits: Rlimits,
+    /// Landlock's rules, if it is confined.
+    rules: Option<RawFd>,
     /// Whether the kernel should kill it first when memory runs out: true of solvers, which have a
     /// memory limit.
     is_expendable: bool,
@@ -97,7 +100,13 @@ pub(super) fn spawn(
         limits.memory_bytes = SANITIZED_ADDRESS_SPACE;
         command.environment.insert(0, sanitizer::options());
     }
+    if let (Some(_), Some(folder)) = (&command.writable, &command.folder) {
+        // Before the command's own variables, which may say otherwise.
+        let folder = std::path::absolute(folder).map_err(failed)?;
+        command.environment.insert(0, ("TMPDIR".into(), folder.into()));
+    }
     let texts = Texts::new(&command).map_err(&invalid)?;
+    let rules = patiently(|| confinement::make_rules(&command)).map_err(failed)?;
     let (null, [(stdout, stdout_child), (stderr, stderr_child)]) =
         patiently(streams).map_err(failed)?;
     let mut descriptors =
@@ -106,7 +115,7 @@ pub(super) fn spawn(
         command.inherited.iter().map(|(number, descriptor)| (descriptor.as_raw_fd(), *number)),
     );
     for attempt in 1.. {
-        match start(&texts, descriptors.clone(), &limits, brand, cgroup) {
+        match start(&texts, descriptors.clone(), rules.as_ref(), &limits, brand, cgroup) {
             Ok((pid, pidfd)) => {
                 return Ok(Child { pid, pidfd, stdout, stderr, observer: command.observer });
             }
@@ -143,6 +152,7 @@ pub(super) fn outputs() -> io::Result<[(OwnedFd, OwnedFd); 2]> {
 fn start(
     texts: &Texts,
     mut descriptors: Vec<(RawFd, RawFd)>,
+    rules: Option<&OwnedFd>,
     limits: &Limits,
     brand: Option<Brand>,
     cgroup: Option<&Cgroup>,
@@ -156,6 +166,7 @@ fn start(
         descriptor_count: descriptors.len(),
         descriptors: descriptors.as_mut_ptr(),
         rlimits: rlimits(limits, brand),
+        rules: rules.map(AsRawFd::as_raw_fd),
         is_expendable: limits.memory_bytes != u64::MAX,
         parent: libc::pid_t::try_from(std::process::id()).unwrap_or(0),
         failure: AtomicI32::new(0),
@@ -289,7 +300,7 @@ unsafe fn fail(plan: &Plan) -> ! {
     }
 }
 
-/// Sets the child's group, death signal, terminal, limits, folder, descriptors and signals.
+/// Sets the child's group, death signal, terminal, limits, folder, rules, descriptors and signals.
 #[expect(
     unsafe_code,
     reason = "runs between clone and exec, where only raw system calls are allowed"
@@ -325,6 +336,11 @@ unsafe fn prepare(plan: &Plan) {
         }
         if !plan.folder.is_null() {
             check(libc::chdir(plan.folder));
+        }
+        // After our own writes above, and before another descriptor takes the number of the rules.
+        if let Some(rules) = plan.rules {
+            check(libc::prctl(libc::PR_SET_NO_NEW_PRIVS, 1_u64, 0_u64, 0_u64, 0_u64));
+            check(libc::syscall(libc::SYS_landlock_restrict_self, rules, 0) as c_int);
         }
         let descriptors = std::slice::from_raw_parts_mut(plan.descriptors, plan.descriptor_count);
         for (source, _) in &mut *descriptors {

@@ -102,6 +102,17 @@ impl Profiles {
                 .iter_mut()
                 .filter_map(|change| change.source.as_mut())
                 .for_each(|it| it.anchor(folder));
+            for writable in &mut profile.writable {
+                *writable = folder.join(&*writable);
+            }
+            if let Some(missing) = profile.writable.iter().find(|it| !it.is_dir()) {
+                let reason = format!(
+                    "solver {}: {} in `writable` is no folder: make it, or take it off the list",
+                    profile.name,
+                    missing.display()
+                );
+                return Err(ProfileError::NotAProfile { path: path.to_owned(), line, reason });
+            }
             self.by_name.insert(profile.name.clone(), profile);
         }
         Ok(())

@@ -44,11 +44,17 @@ pub(super) fn solver(spec: &SolverSpec, profiles: &Profiles) -> Result<Solver, P
         }
         .into());
     }
+    let likeness = spec.likeness();
+    let likeness = likeness
+        .map_err(|source| ProvisionError::NotALikeness { path: spec.name.clone(), source })?;
+    let like = likeness.as_ref().map(|like| profiles.get(like)).transpose()?;
+
     let scratch = Scratch::new()?;
     // Instrumented builds write their counters when they end.
     let command = Command::new(path)
         .args([VERSION])
         .in_folder(scratch.path())
+        .confine(like.into_iter().flat_map(|(profile, _)| profile.writable))
         .env("GCOV_PREFIX", scratch.path());
     let run = run(command, &Limits::cpu(LIMIT), &Interrupt::new())?;
     let printed = run.stdout_text() + &run.stderr_text();
@@ -62,9 +68,6 @@ pub(super) fn solver(spec: &SolverSpec, profiles: &Profiles) -> Result<Solver, P
         printed: printed.lines().next().unwrap_or_default().to_owned(),
     };
     let printed_version = Version::find_in(&printed);
-    let likeness = spec.likeness();
-    let likeness = likeness
-        .map_err(|source| ProvisionError::NotALikeness { path: spec.name.clone(), source })?;
     let known = match likeness {
         // Its own number may be of another series than that of what it is like.
         Some(like) => like,

@@ -16,6 +16,10 @@ const MODEL: &str = "a satisfiable script that asks for a model";
 /// What to do about a solver that has no model to print.
 const NO_MODEL: &str = "if it prints no models, say so in its profile: model = { command = \"\" } \
                         (in a file that --profiles names)";
+/// What to do about a wrapper that writes outside its scratch folder.
+const NOT_WRITABLE: &str = "a solver may write only to its scratch folder, which is its $TMPDIR; \
+                            allow others in its profile: writable = [\"FOLDER\"] (in a file that \
+                            --profiles names)";
 
 /// Lets the solver decide a satisfiable and an unsatisfiable script.
 ///
@@ -87,7 +91,7 @@ pub fn probe(solver: &Solver, interrupt: &Interrupt) -> Result<(), ProvisionErro
         let printed = run.stdout_text();
         // The script declares `x`.
         if !printed.split_once("sat").is_some_and(|(_, model)| model.contains('x')) {
-            return Err(unhealthy(solver, MODEL, printed.trim()));
+            return Err(unhealthy(solver, MODEL, printed.trim(), &run));
         }
     }
     Ok(())
@@ -107,12 +111,13 @@ fn expect(
         // A quick solver ends before its run looks at the interrupt.
         _ if interrupt.is_set() => Err(ProvisionError::InterruptedProbe),
         answer if answer == *expected => Ok(run),
-        answer => Err(unhealthy(solver, what, &answer.to_string())),
+        answer => Err(unhealthy(solver, what, &answer.to_string(), &run)),
     }
 }
 
-fn unhealthy(solver: &Solver, what: &'static str, answer: &str) -> ProvisionError {
-    let hint = (what == MODEL).then_some(NO_MODEL);
+fn unhealthy(solver: &Solver, what: &'static str, answer: &str, run: &Run) -> ProvisionError {
+    let is_denied = run.stderr_text().contains("Permission denied");
+    let hint = is_denied.then_some(NOT_WRITABLE).or((what == MODEL).then_some(NO_MODEL));
     ProvisionError::Unhealthy {
         spec: solver.spec.to_string(),
         what,

@@ -35,6 +35,7 @@ pub(super) fn probe(
     let mut command = Command::new(executable)
         .args(&profile.probe)
         .in_folder(scratch.path())
+        .confine(profile.writable.clone())
         .env("GCOV_PREFIX", scratch.path());
     command.clear_environment = true;
     if !libraries.is_empty() {

@@ -123,6 +123,7 @@ fn describe(defect: &DefectReport, losses: &[&mut Row]) -> Change {
         function: cause.function.clone(),
         queries: members.map(|row| row.name.clone()).collect(),
         example: defect.script.clone(),
+        public_example: defect.public_script().unwrap_or_default().to_owned(),
         option: cure.or(cause.cures.first()).cloned(),
         doubt: unconfirmed.or(cause.doubt.map(Doubt::reason)),
         report: format!("{TRIAGE}/{CLUSTERS}/{number:03}/{REPORT}"),

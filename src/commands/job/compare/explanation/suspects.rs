@@ -53,6 +53,7 @@ pub(super) fn hunt(
         bounds: Bounds::default(),
         seed: 0,
         helpers: helpers.iter().map(|it| it.name().to_owned()).collect(),
+        is_generated: false,
         deadline: Some(deadline),
     };
 

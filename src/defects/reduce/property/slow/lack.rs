@@ -11,6 +11,9 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::duration::round_seconds;
+
+const REFUSES: &str = "does not accept the script";
 
 impl Slow<'_> {
     /// Asks both solvers once more, and says why `script`, which was judged to lack the property,
@@ -106,7 +109,7 @@ impl Slow<'_> {
             )));
         }
         let (answer, seconds, limit) =
-            (&timed.answer, timed.cpu_seconds, self.settings.limit.as_secs_f64());
+            (&timed.answer, timed.cpu_seconds, round_seconds(self.settings.limit.as_secs_f64()));
         Ok(Err(format!(
             "{target} is not slow: {answer} after {seconds:.2} s of CPU time (the limit is \
              {limit} s)"
@@ -114,14 +117,21 @@ impl Slow<'_> {
     }
 }
 
+/// Whether one of these sentences says that a solver refused the script or was killed. Stores keep
+/// only the sentence.
+pub(crate) fn tells_of_failed_run(lack: &str) -> bool {
+    lack.contains(REFUSES) || lack.contains(&format!(": {} after ", Answer::Killed))
+}
+
 /// That the solver of this name does not take the script, if that is what it answers.
 pub(crate) fn refusal(solver: &str, answer: &Answer) -> Option<String> {
-    answer.is_refusal().then(|| format!("{solver} does not accept the script: {answer}"))
+    answer.is_refusal().then(|| format!("{solver} {REFUSES}: {answer}"))
 }
 
 /// That the reference of this name does not answer within so many seconds.
 pub(crate) fn not_quick(reference: &str, timed: &Timed, within: f64) -> String {
     let Timed { answer, cpu_seconds, .. } = timed;
+    let within = round_seconds(within);
     format!(
         "{reference} is not quick: {answer} after {cpu_seconds:.2} s of CPU time, where it must \
          answer sat or unsat within {within} s"

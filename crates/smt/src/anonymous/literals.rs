@@ -1,0 +1,83 @@
+//! Replaces the words in string literals. Lengths, punctuation and the equality of words stay, so
+//! most scripts keep their answer.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::smtlib::dialect::Dialect;
+use crate::smtlib::literal;
+
+const LETTERS: &[u8] = b"abcdefghijklmnopqrstuvwxyz";
+const DIGITS: &[u8] = b"0123456789";
+
+#[derive(Debug, Default)]
+pub(super) struct Literals {
+    /// The new word for each old one.
+    pub(super) replaced: BTreeMap<String, String>,
+    /// The last number that was spelled, by alphabet and length.
+    counts: BTreeMap<(&'static [u8], usize), usize>,
+}
+
+impl Literals {
+    /// `source` is what stands between a literal's quotes, in SMT-LIB 2.6.
+    pub(super) fn replace(&mut self, source: &str) -> String {
+        let mut old = Vec::new();
+        literal::read(source, Dialect::SmtLib26, &mut old);
+
+        let mut new = Vec::with_capacity(old.len());
+        for run in old.chunk_by(|&one, &other| is_in_word(one) && is_in_word(other)) {
+            let word: String = run.iter().filter_map(|&it| char::from_u32(it)).collect();
+            if is_meaningless(&word) {
+                new.extend_from_slice(run);
+            } else {
+                new.extend(self.replace_word(word).bytes().map(u32::from));
+            }
+        }
+
+        // A piece of a template may end within an escape, which must stay as it is written.
+        if new == old {
+            return source.to_owned();
+        }
+        let mut quoted = String::new();
+        // SMT-LIB 2.6 can write every code point.
+        let _ = literal::write(&new, Dialect::SmtLib26, &mut quoted);
+        quoted[1..quoted.len() - 1].to_owned()
+    }
+
+    fn replace_word(&mut self, word: String) -> &str {
+        let alphabet = if word.bytes().all(|it| it.is_ascii_digit()) { DIGITS } else { LETTERS };
+        let length = word.chars().count().max(3);
+        let count = self.counts.entry((alphabet, length)).or_default();
+
+        // A meaningless word stays as it is, so it cannot stand for another one.
+        self.replaced.entry(word).or_insert_with(|| {
+            loop {
+                *count += 1;
+                let new = spell(*count, alphabet, length);
+                if !is_meaningless(&new) {
+                    return new;
+                }
+            }
+        })
+    }
+}
+
+/// A letter beyond ASCII may have been read as its bytes in UTF-8, most of which are no letters.
+fn is_in_word(code_point: u32) -> bool {
+    (0x80..=0xFF).contains(&code_point)
+        || char::from_u32(code_point).is_some_and(char::is_alphanumeric)
+}
+
+/// Whether it is a word as a reducer leaves them, such as `abba`. Two Chinese letters are a name.
+fn is_meaningless(word: &str) -> bool {
+    word.chars().collect::<BTreeSet<_>>().len() <= if word.is_ascii() { 2 } else { 1 }
+}
+
+/// A number with these digits, of at least this length.
+fn spell(mut number: usize, alphabet: &[u8], length: usize) -> String {
+    let mut digits = Vec::new();
+    while number > 0 || digits.len() < length {
+        digits.push(char::from(alphabet[number % alphabet.len()]));
+        number /= alphabet.len();
+    }
+    digits.into_iter().rev().collect()
+}

@@ -1,0 +1,86 @@
+//! Notices that a store has lost records.
+//!
+//! A store is saved before its folders and lists are written. So after a kill it still has all that
+//! they show, and if it lacks any of that, the file was cut or replaced by an older one. To go on
+//! would give the numbers of those folders to other scripts.
+
+use std::path::{Path, PathBuf};
+
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+
+use super::{CLUSTERS, JSON, RECORD};
+use crate::defects::reports::Conditions;
+use crate::defects::reports::candidate::DefectRecord;
+use crate::defects::store::{Folder, Store};
+use msf_support::storage::{names, read_json, rendered};
+
+/// What the views beside a store show.
+pub(in crate::defects::store) struct Witnesses {
+    folders: Vec<Folder>,
+    list: Option<Listed>,
+}
+
+/// What is needed of `triage.json`.
+#[derive(Deserialize)]
+struct Listed {
+    #[serde(rename = "instances")]
+    scripts: usize,
+    conditions: Conditions,
+    defects: Vec<ListedDefect>,
+}
+
+#[derive(Deserialize)]
+struct ListedDefect {
+    number: u32,
+    confirmed: Option<IgnoredAny>,
+}
+
+impl Witnesses {
+    /// Call this before the store is read, because another process may be adding to both.
+    pub(in crate::defects::store) fn read(root: &Path) -> Self {
+        let numbers = |name: &str| {
+            rendered::list(&root.join(name)).filter_map(|(name, _)| name.parse::<u32>().ok())
+        };
+        let defects = numbers(names::DEFECTS).map(Folder::Defect);
+        let candidates = numbers(names::CANDIDATES).map(Folder::Candidate);
+
+        Witnesses {
+            folders: defects.chain(candidates).collect(),
+            list: read_json(&root.join(JSON)).ok().flatten(),
+        }
+    }
+
+    /// The folders of which `store` lacks the records, those of defects first.
+    pub(in crate::defects::store) fn find_lost(mut self, store: &Store) -> Vec<PathBuf> {
+        let last_defect = store.last_number();
+        let filed = store.folders();
+        // The store of format 4 has examined scripts but no folders, and its candidates are
+        // imported. So are those of a store that is cut before its first one.
+        let is_unknown = |folder: Folder| match folder {
+            Folder::Defect(number) => {
+                number > last_defect && (store.has_candidates() || store.bred.is_empty())
+            }
+            Folder::Candidate(number) => number > store.last_folder && store.has_candidates(),
+        };
+        // A user's copy has the record of another number.
+        let is_ours = |folder: Folder| {
+            let record = read_json::<DefectRecord>(&folder.path(&store.root).join(RECORD));
+            record.ok().flatten().is_some_and(|it| it.number == folder.number())
+        };
+
+        self.folders.retain(|&it| is_unknown(it) && !filed.contains_key(&it) && is_ours(it));
+        self.folders.sort_by_key(|&it| (matches!(it, Folder::Candidate(_)), it));
+
+        // A triage that is killed early leaves the list of an earlier one with other inputs.
+        let list = self.list.filter(|it| {
+            it.conditions == store.setting().conditions && it.scripts == store.count_scripts()
+        });
+        let listed = list.into_iter().flat_map(|it| it.defects);
+        let clusters = listed
+            .filter(|it| it.confirmed.is_some() && it.number > last_defect)
+            .map(|it| Path::new(CLUSTERS).join(format!("{:03}", it.number)));
+
+        self.folders.iter().map(|it| it.path(Path::new(""))).chain(clusters).collect()
+    }
+}

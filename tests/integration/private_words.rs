@@ -1,0 +1,171 @@
+//! Text for others has none of the user's names, literals and paths.
+
+use std::fmt::Write;
+use std::fs;
+use std::time::Duration;
+
+use crate::support::folder::{Folder, has};
+use crate::support::shell_solver::solver_that;
+use crate::support::timing::{limit_for, option};
+
+/// It is in every name, literal, comment and folder.
+const MARK: &str = "zqx";
+const HEAD: &str = "; zqx\n(set-info :source |zqx|)(set-logic ALL)(echo \"zqx\")\
+    (declare-sort ZqxSort 0)(declare-datatype ZqxPair ((zqxPair (zqxFirst Int) (zqxRest ZqxSort))))\
+    (declare-const |zqx pair| ZqxPair)(declare-const zqxText String)";
+/// Z3 5.4.2 answers it at once, and 5.5.0 does not.
+const SLOW: &str = "(assert (! (> (zqxFirst |zqx pair|) 0) :named zqxLabel))\
+    (assert (distinct zqxText \"zqx-zqx\"))\
+    (assert (let ((zqxBound zqxText))\
+      (str.in_re (str.++ zqxBound \"a\") (re.* (str.to_re zqxText)))))\
+    (check-sat)";
+const FOR_OTHERS: [&str; 5] =
+    ["issue.md", "finding.md", "compare.md", "grow.py", "reduced.smt2.txt"];
+
+const TAKE_NO_SCRIPT: [&str; 7] =
+    ["setup", "solvers", "experiment", "generate", "completions", "manual", "help"];
+
+/// Returns the names of the files that it has read.
+fn assert_no_mark(folder: &Folder, out: &str, is_all_for_others: bool) -> String {
+    let root = folder.path("").display().to_string();
+    let mut read = String::new();
+
+    for entry in walkdir::WalkDir::new(folder.path(out)).into_iter().flatten() {
+        let name = entry.file_name().to_string_lossy();
+        let is_plot = entry.path().extension().is_some_and(|it| it == "svg");
+        if entry.path().is_file() && (is_all_for_others || is_plot || FOR_OTHERS.contains(&&*name))
+        {
+            let text = fs::read_to_string(entry.path()).expect("a text");
+            let is_clean = !text.to_lowercase().contains(MARK) && !text.contains(&root);
+            assert!(is_clean && !name.contains(MARK), "{}:\n{text}", entry.path().display());
+            let _ = write!(read, "{name} ");
+        }
+    }
+    read
+}
+
+/// cvc5 takes exponential time in the number of levels.
+fn conjunctions(levels: usize) -> String {
+    let mut script =
+        "(set-logic ALL)(declare-const zqxFlag Bool)(assert (let ((zqx0 zqxFlag))".to_owned();
+    for level in 0..levels {
+        let _ = write!(
+            script,
+            " (let ((zqx{} (and (and zqx{level} zqx{level}) zqx{level})))",
+            level + 1
+        );
+    }
+    format!("{script} zqx{levels}{})) (check-sat)", ")".repeat(levels))
+}
+
+#[test]
+fn no_subcommand_writes_a_marked_word_for_others() {
+    let slow = format!("{HEAD}{SLOW}");
+    let folder = Folder::new(&slow, &["z3@5.4.2"]);
+    folder.write("zqx/in/slow.smt2", &slow);
+    folder.write("zqx/in/refused.smt2", "(assert zqxUndeclared)(check-sat)");
+    folder.link("zqx/z3", "z3@5.5.0");
+
+    let limit = option(limit_for("z3@5.4.2", &slow, Duration::from_millis(300)));
+    let pair = format!("--target zqx/z3 --reference z3@5.4.2 --limit {limit}");
+    let queries = folder.path("zqx/in");
+
+    folder.run(&format!("compare {} {pair} --out zqx/compared", queries.display()));
+    has(&assert_no_mark(&folder, "zqx/compared", false), &["compare.md", "cdf.svg", "issue.md"]);
+    has(&folder.read("zqx/compared/compare.md"), &["build/z3@5.5.0", "`slow`"]);
+    has(&folder.read("zqx/compared/triage/issue.md"), &["`build/z3 ", "str.in_re"]);
+
+    folder.run(&format!("export zqx/in/slow.smt2 --format z3 {pair} --out zqx/tests"));
+    has(&assert_no_mark(&folder, "zqx/tests", true), &[".smt2", "expected.out"]);
+
+    folder.run("convert --anonymise zqx/in --out zqx/converted --names zqx/names.tsv");
+    has(&assert_no_mark(&folder, "zqx/converted", true), &["slow.smt2", "refused.smt2"]);
+    has(&folder.read("zqx/names.tsv"), &["\tZqxSort\n", "\t\"zqx\"\n"]);
+    folder.run("check zqx/converted/slow.smt2");
+
+    has(&hunt(&folder, "str.in_re"), &["(declare-sort a 0)", "\nfragile instance.smt2"]);
+
+    let file = "zqx/in/slow.smt2";
+    let search = "--variant no-coverage --pop 2 --generations 0 --no-hunt --seed 1";
+    let others = [
+        format!("triage {file} {pair} --budget 1s --out zqx/stopped"),
+        format!("fuzz --seeds {file} {pair} {search} --no-triage --out zqx/run"),
+        "status zqx/run".to_owned(),
+        "report zqx/run --out zqx/report".to_owned(),
+        format!("explain {file} {pair} --budget 3s --out zqx/explained"),
+        format!("matrix {file} --solver zqx/z3 --solver z3@5.4.2 --limit {limit} --out zqx/matrix"),
+        format!("reduce {file} --keep 'script:grep -q in_re' --out zqx/reduced.smt2"),
+        format!("regress {file} --target z3@5.4.2 --junit zqx/junit.xml"),
+        format!("bisect {file} --good z3@5.4.2 --bad z3@5.5.0 --limit {limit}"),
+        format!("evaluate {file} {pair} --no-coverage"),
+        format!("similarity {file} {file} --target z3@5.4.2"),
+        format!("mutate typefuzz {file} --out zqx/mutants"),
+        format!("eval {file} --search"),
+    ];
+    for line in &others {
+        folder.run(line);
+    }
+    has(&assert_no_mark(&folder, "zqx", false), &["flamegraph.svg", "pareto.svg"]);
+
+    let first = ["compare", "export", "convert", "check", "hunt"];
+    let help = folder.run("--help");
+    let names = help.lines().filter_map(|it| it.strip_prefix("  ")?.split_once("  "));
+    for (name, _) in names.filter(|it| it.0.starts_with(char::is_alphabetic) && !it.0.contains(' '))
+    {
+        let has_run = first.contains(&name) || others.iter().any(|it| it.starts_with(name));
+        assert!(has_run || TAKE_NO_SCRIPT.contains(&name), "{name} was not run");
+    }
+}
+
+/// The page of a finding that is not reduced, on a solver that crashes at this word.
+fn hunt(folder: &Folder, word: &str) -> String {
+    folder.write("zqx/zqx-seed.smt2", format!("{HEAD}{SLOW}"));
+    let does = format!("if grep -q {word} \"$1\"; then kill -SEGV $$; fi\necho unknown");
+    folder.write("profiles.toml", solver_that(&folder.path("zqx"), "fragile", &does));
+
+    folder.run(
+        "hunt --strategy none --seeds zqx/zqx-seed.smt2 --profiles profiles.toml --solver fragile \
+         --minimise none --out zqx/hunted",
+    );
+    has(&assert_no_mark(folder, "zqx/hunted", false), &["finding.md"]);
+    folder.read("zqx/hunted/findings/001/finding.md")
+}
+
+#[test]
+fn a_finding_that_needs_the_users_words_has_no_script_and_says_so() {
+    let page = hunt(&Folder::new("", &[]), "zqxText");
+    assert!(page.contains("The script is left out") && !page.contains("```"), "{page}");
+}
+
+#[test]
+fn the_issue_of_a_defect_that_needs_the_users_words_has_no_script_and_says_so() {
+    let folder =
+        Folder::new("(declare-const p Bool)(assert (! p :named zqxLabel))(check-sat)", &[]);
+    let does = "if grep -q zqxLabel \"$1\"; then echo unknown; else echo sat; fi";
+    let solvers = [("picky", does), ("sure", "echo sat")];
+    let profiles = solvers.map(|(name, does)| solver_that(&folder.path(""), name, does));
+    folder.write("profiles.toml", profiles.concat());
+
+    folder
+        .run("triage a.smt2 --profiles profiles.toml --target picky --reference sure --no-explain");
+    has(&assert_no_mark(&folder, "triaged", false), &["issue.md"]);
+    has(&folder.read("triaged/clusters/001/issue.md"), &["did not show with others"]);
+}
+
+#[test]
+fn a_growth_defect_has_no_marked_word_for_others() {
+    let folder = Folder::new("", &["cvc5@1.4.2", "cvc4"]);
+    folder.write("zqx/zqx-grown.smt2", conjunctions(24));
+
+    folder.run(
+        "triage zqx/zqx-grown.smt2 --target cvc5@1.4.2 --reference cvc4 --no-explain \
+         --out zqx/grown",
+    );
+    has(&assert_no_mark(&folder, "zqx/grown", false), &["grow.py", "issue.md"]);
+    has(&folder.read("zqx/grown/issue.md"), &["```python", "were replaced"]);
+    has(&folder.read("zqx/grown/clusters/001/private-names.tsv"), &["\tzqx\n"]);
+
+    folder.run("explain zqx/zqx-grown.smt2 --target cvc5@1.4.2 --limit 1s --out zqx/explained");
+    has(&assert_no_mark(&folder, "zqx/explained", false), &["grow.py", "growth.svg"]);
+    has(&folder.read("zqx/explained/private-grow.py"), &[MARK]);
+}
