@@ -34,6 +34,7 @@ need_gcc() {
 need_gcc
 need cc gcc
 need make make
+need valgrind valgrind
 python3 -c 'import pip' 2>/dev/null || missing+=(python3-pip)
 for option in "$@"; do
     case $option in

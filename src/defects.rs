@@ -6,7 +6,7 @@ pub(crate) mod reduce; // a large script → a small one that keeps a property
 pub(crate) mod known; // patterns of known defects
 pub(crate) mod matrix; // the same scripts on many solvers
 pub(crate) mod stability; // one script in many forms on one solver
-pub(crate) mod explain; // where a slow run's time goes, and how it grows
+pub(crate) mod explain; // where a slow run's time goes
 pub(crate) mod growth; // templates on which the target's time grows too fast
 pub(crate) mod shape; // which scripts are equal up to names and literals
 pub(crate) mod reports; // the texts of reports, lists and issues

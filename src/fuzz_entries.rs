@@ -10,7 +10,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::commands::job::status::Standing;
-use crate::defects::explain::{quantifier_instances, sampled_frames};
+use crate::defects::explain::{quantifier_instances, read_callgrind, sampled_frames};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::optima::read_optima;
 use crate::defects::oracle::refusal::name_command;
@@ -26,11 +26,12 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::coverage::{Archive, LineSlot};
 use msf_solvers::solver::statistics::statistics;
 
-/// Reads statistics, instantiations, stacks, optima and a refusal from what a solver printed.
+/// Reads statistics, instantiations, stacks, counts, optima and a refusal from what a run printed.
 pub fn check_solver_output(output: &str, message: &str) {
     assert!(statistics(output).len() <= output.len());
     assert!(quantifier_instances(output).len() <= output.lines().count());
     assert!(sampled_frames(output).count() <= output.lines().count());
+    assert!(read_callgrind(output).functions.len() <= 2 * output.lines().count());
 
     let optima = read_optima(&Script::new(), "", output);
     assert!(optima.iter().all(|optimum| !optimum.value.is_empty()));

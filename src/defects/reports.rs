@@ -13,6 +13,7 @@ pub(crate) mod dropped;
 pub(crate) mod evidence;
 pub(crate) mod expenses;
 pub(crate) mod explanation;
+mod chain;
 pub(crate) mod growth;
 pub(crate) mod issue;
 pub(crate) mod list;

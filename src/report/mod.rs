@@ -19,7 +19,6 @@ use rayon::prelude::*;
 pub(crate) use error::ReportError;
 
 use crate::defects::compare::Compared;
-use crate::defects::explain::Growth;
 use crate::defects::matrix::Matrix;
 use crate::defects::reports::growth::GrowthReport;
 use figure::Figure;
@@ -108,22 +107,14 @@ pub(crate) fn write_comparison(compared: &Compared, out: &Path) -> Result<(), Re
     Ok(write_atomically(&out.join(COMPARISON_PAGE), page.as_bytes())?)
 }
 
-/// Writes `growth.svg` and `growth.csv` in `out`, which is made if it does not exist; no drawing if
-/// there is nothing to draw.
-pub(crate) fn write_growth(growth: &Growth, out: &Path) -> Result<(), ReportError> {
-    write_growth_figure(&plots::growth::figure(growth), out)
-}
-
-/// The same for a defect that grows with size, with the names of its target and reference.
-pub(crate) fn write_growth_of_template(
+/// Writes `growth.svg` and `growth.csv` in `out`. `solvers` are the target and the reference.
+pub(crate) fn write_growth(
     growth: &GrowthReport,
     solvers: [&str; 2],
     out: &Path,
 ) -> Result<(), ReportError> {
-    write_growth_figure(&plots::growth::figure_of_template(growth, solvers), out)
-}
+    let figure = plots::growth::figure(growth, solvers);
 
-fn write_growth_figure(figure: &Figure, out: &Path) -> Result<(), ReportError> {
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
     write_atomically(&out.join("growth.csv"), &figure.data.csv())?;
     if let Ok(drawing) = &figure.drawing {

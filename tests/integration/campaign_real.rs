@@ -269,10 +269,7 @@ fn what_a_run_confirms_is_reduced_and_explained_after_it() {
     let list = fs::read_to_string(run.join("triage/triage.md")).expect("the list of defects");
     assert!(list.contains("| 001 |"), "{list}");
     let report = fs::read_to_string(run.join("triage/clusters/001/report.md")).expect("a report");
-    assert!(
-        report.contains("## How it grows") && report.contains("## Where the time goes"),
-        "{report}"
-    );
+    assert!(report.contains("## Where the time goes"), "{report}");
     let reduced = fs::read_dir(run.join("defects"))
         .expect("defects")
         .map(|entry| entry.expect("an entry").path());

@@ -1,5 +1,5 @@
-//! Explains slow scripts with the real solvers: which functions are named, what is scaled, and what
-//! the verb writes.
+//! Explains slow scripts with the real solvers: which functions are named, and what the verb
+//! writes.
 
 use std::time::Duration;
 
@@ -130,36 +130,20 @@ fn the_lines_of_all_functions_make_the_lines_of_the_run() {
 const SHORT_RUNS: &str = "--limit 400ms --observe-limit 1s";
 
 #[test]
-fn the_verb_prints_both_answers_and_writes_the_plot() {
+fn a_script_without_a_template_gets_counts_and_no_law() {
     let folder = write_scripts(&["z3str3", "cvc4"]);
     let out = folder.path("new/folder");
-    // The runs on the script itself take about two seconds of the budget.
     let found =
         folder.json(&format!("explain slow.smt2 {SHORT_RUNS} --budget 6s --out new/folder"));
 
     assert_eq!(found["where_time_goes"]["kind"], "counted");
     assert_eq!(found["where_time_goes"]["functions"].as_array().map(Vec::len), Some(10));
-    let dimensions = found["growth"]["dimensions"].as_array().expect("an array");
-    let names: Vec<_> = dimensions.iter().filter_map(|along| along["dimension"].as_str()).collect();
-    assert_eq!(names, ["string-lengths", "integers", "assertions"], "there is no n-ary operator");
-    let itself = dimensions[0]["points"]
-        .as_array()
-        .expect("an array")
-        .iter()
-        .find(|point| point["factor"] == 1.0);
-    let itself = itself.expect("the instance is a size of its own");
-    assert_eq!((&itself["size"], &itself["target"]["ran_out"]), (&13.0.into(), &true.into()));
-    let svg = std::fs::read_to_string(out.join("growth.svg")).expect("the plot");
-    roxmltree::Document::parse(&svg).expect("well-formed");
-    let rows = std::fs::read_to_string(out.join("growth.csv")).expect("the numbers");
-    assert!(
-        rows.starts_with("dimension,factor,size,target_result") && rows.lines().count() > 4,
-        "{rows}"
-    );
+    assert!(found["template"].is_null() && !out.join("growth.svg").exists(), "{found}");
+    has(&folder.read("new/folder/explanation.md"), &["## How it grows", "No law is known"]);
 }
 
 #[test]
-fn without_an_instrumented_build_growth_is_left_and_the_reader_is_told() {
+fn without_an_instrumented_build_the_reader_is_told() {
     let folder = write_scripts(&["z3seq", "cvc4"]);
     let line =
         format!("explain quick.smt2 --target cvc4 --reference z3seq {SHORT_RUNS} --budget 2s");
@@ -168,5 +152,4 @@ fn without_an_instrumented_build_growth_is_left_and_the_reader_is_told() {
 
     let text = String::from_utf8_lossy(&output.stdout);
     has(&text, &["## Where the time goes", "no instrumented build"]);
-    has(&text, &["## How it grows", "### By assertions"]);
 }

@@ -48,7 +48,7 @@ fn a_large_script_gets_its_law_a_program_and_a_regression_test() {
 
     let issue = folder.read("triaged/clusters/001/issue.md");
     has(&issue, &["That is exponential.", FUNCTION, "```python", "| n | bytes |"]);
-    assert!(issue.lines().count() < 60, "{issue}");
+    assert!(issue.lines().count() < 75, "{issue}");
     roxmltree::Document::parse(&folder.read("triaged/clusters/001/growth.svg")).expect("a plot");
 
     let printed = Command::new("python3")
@@ -129,13 +129,36 @@ fn growth_between_releases_gets_its_first_bad_release_and_its_cure() {
 }
 
 #[test]
-fn an_explanation_has_the_template_in_place_of_scaled_copies() {
+fn an_explanation_has_the_template_and_its_loop() {
     let folder = Folder::new(&conjunctions(24), &SOLVERS);
 
     let explained = folder.json(&format!("explain a.smt2 {PAIR} --limit 1s --out explained"));
     assert_exponential(&explained["template"]);
-    has(&folder.read("explained/explanation.md"), &["## How it grows", "That is exponential."]);
+    assert!(explained["template"]["chain"]["not_counted"].is_null(), "{explained:#}");
+    let said = ["## How it grows", "That is exponential.", "recursive |", "## Equivalent forms"];
+    has(&folder.read("explained/explanation.md"), &said);
     assert!(folder.path("explained/grow.py").is_file());
+}
+
+#[test]
+fn an_issue_names_the_pass_that_repeats_the_work_and_its_option() {
+    // cvc5 drops the cache of its substitutions after each equation.
+    let mut script = "(set-logic QF_UF)(declare-sort U 0)(declare-fun f (U) U)\
+                      (declare-const x0 U)"
+        .to_owned();
+    for copy in 0..4096 {
+        let next = copy + 1;
+        let _ = write!(script, "(declare-const x{next} U)(assert (= x{next} (f x{copy})))");
+    }
+    let folder = Folder::new(&format!("{script}(check-sat)"), &["cvc5@1.4.2", "z3@5.4.1"]);
+
+    let pair = "--target cvc5@1.4.2 --reference z3@5.4.1";
+    let list = folder.json(&format!("triage a.smt2 {pair} --budget 4m --out out"));
+    let chain = &list["defects"][0]["cause"]["growth"]["chain"];
+    has(chain["repeater"].as_str().unwrap_or_default(), &["NonClausalSimp::applyInternal"]);
+
+    let issue = folder.read("out/clusters/001/issue.md");
+    has(&issue, &["| cost of one call |", "is quick with `--simplification=none`"]);
 }
 
 #[test]

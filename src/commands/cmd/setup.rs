@@ -8,10 +8,12 @@ use anyhow::Context;
 use serde::Serialize;
 
 use crate::commands::job::solvers::set_up;
+use crate::defects::explain::VALGRIND;
 use msf_solvers::solver::installed::Solver;
-use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::{Interrupt, find_program};
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::failure::AlreadyReported;
+use msf_support::note;
 use msf_support::number::positive;
 
 /// What `setup` gets when no solver is named: the paper's pair, and a newer solver to verify their
@@ -95,6 +97,12 @@ pub(crate) fn run(
     let (ready, failure) = set_up(&args.wanted()?, args.profiles.as_deref(), jobs, interrupt)?;
     let rows: Vec<Row> = ready.iter().map(Row::from).collect();
     print(&rows, args.json, output).context("cannot write the result")?;
+    if find_program(VALGRIND).is_err() {
+        note::once(
+            "install the package `valgrind`: it counts the calls that show why a time grows",
+        );
+    }
+
     // Each failure was told when it happened; only the exit code is left to say.
     failure.map_or(Ok(()), |error| Err(anyhow::Error::from(error).context(AlreadyReported)))
 }

@@ -10,19 +10,22 @@ use std::time::Duration;
 use super::input::read;
 use super::place::check_folder_of_page;
 use super::users_script::Reader;
-use crate::defects::explain::explainer::{Explainer, Limits, Observed};
+use crate::defects::explain::explainer::{Explainer, Observed};
+use crate::defects::explain::variants::{self, Variant};
 use crate::defects::explain::{
-    Contrast, FLAME_GRAPH, Growth, Instantiations, Location, Sampler, WhereTime,
+    Contrast, FLAME_GRAPH, Instantiations, Location, Sampler, WhereTime,
 };
 use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
-use crate::defects::reports::explanation::{how_it_grows, where_time_goes};
+use crate::defects::reports::explanation::where_time_goes;
 use crate::defects::reports::growth::GrowthReport;
+use crate::defects::reports::markdown;
 use crate::defects::reports::names::with_short_names;
 use crate::report;
 use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_solvers::solver::provision::{Cache, find_working, known_profiles};
@@ -34,11 +37,13 @@ use msf_support::storage::write_atomically;
 
 /// CPU time for which stacks are sampled, unless the limit is shorter.
 const SAMPLED: Duration = Duration::from_secs(1);
-/// Runs at the whole limit that come before the scaled copies: of the target, of the reference, and
+/// Runs at the whole limit that come before any other: of the target, of the reference, and
 /// the one that counts instantiations.
 const FIRST_RUNS: u32 = 3;
 /// The explanation as Markdown, in the folder of the results.
 pub(crate) const EXPLANATION: &str = "explanation.md";
+const NO_TEMPLATE: &str = "No law is known: within the budget, no repeated part of the script was \
+                           found on which only the target's time grows too fast.\n";
 
 // No doc comment: it would replace the description of the subcommand.
 #[derive(Clone, Debug, clap::Args)]
@@ -60,7 +65,7 @@ pub(crate) struct ExplainRequest {
     /// installed]
     #[arg(long, value_name = "SOLVER", help_heading = "Solvers")]
     pub instrumented: Option<SolverSpec>,
-    /// CPU time of each solver run on FILE and on its scaled copies
+    /// CPU time of each solver run on FILE
     #[arg(
         long,
         value_name = "TIME",
@@ -91,7 +96,7 @@ pub(crate) struct ExplainRequest {
         help_heading = "Limits"
     )]
     pub budget: Duration,
-    /// Dimensions to measure at once
+    /// Equivalent forms to try at once
     #[arg(
         long,
         short,
@@ -107,7 +112,7 @@ pub(crate) struct ExplainRequest {
     /// A file with more solver profiles
     #[arg(long, value_name = "FILE", help_heading = "Solvers")]
     pub profiles: Option<PathBuf>,
-    /// Write explanation.md, flamegraph.svg, growth.svg and growth.csv to this folder
+    /// Write explanation.md, flamegraph.svg, and a template's growth.svg and grow.py to this folder
     #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
 }
@@ -121,9 +126,13 @@ impl ExplainRequest {
 /// Where the solver is stuck, where its time goes, and how that time grows.
 pub(crate) struct Explained {
     where_time_goes: WhereTime,
-    growth: Growth,
+    /// The labels of the target and the reference.
+    solvers: [String; 2],
     location: Location,
     against: Option<Contrast>,
+    variants: Vec<Variant>,
+    /// The CPU seconds of each variant's run.
+    limit_seconds: f64,
     quantifiers: Option<Instantiations>,
     /// Of a script that is slow by its size.
     template: Option<GrowthReport>,
@@ -134,14 +143,15 @@ impl Explained {
         let further = [
             self.against.as_ref().map(Contrast::markdown),
             self.quantifiers.as_ref().map(Instantiations::markdown),
+            Some(
+                markdown::variants(self.variants.iter(), self.limit_seconds)
+                    .trim_start()
+                    .to_owned(),
+            ),
         ];
-        let growth = match &self.template {
-            Some(template) => {
-                let law = template.markdown(&self.growth.target, &self.growth.reference);
-                format!("## How it grows\n\n{law}")
-            }
-            None => how_it_grows(&self.growth),
-        };
+        let [target, reference] = &self.solvers;
+        let law = self.template.as_ref().map(|it| it.markdown(target, reference));
+        let growth = format!("## How it grows\n\n{}", law.as_deref().unwrap_or(NO_TEMPLATE));
 
         let sections =
             further.into_iter().flatten().chain([where_time_goes(&self.where_time_goes), growth]);
@@ -152,19 +162,13 @@ impl Explained {
         // This comes first, because it shows whose the other files are.
         write_atomically(&folder.join(EXPLANATION), self.markdown(true).as_bytes())?;
 
-        let growth = &self.growth;
+        let solvers = self.solvers.each_ref().map(String::as_str);
         if let Some(template) = &self.template {
-            report::write_growth_of_template(
-                template,
-                [&growth.target, &growth.reference],
-                folder,
-            )?;
-        } else {
-            report::write_growth(growth, folder)?;
+            report::write_growth(template, solvers, folder)?;
         }
 
         if let Some(graph) = self.location.flame_graph() {
-            let graph = with_short_names(&graph, &[&growth.target, &growth.reference]);
+            let graph = with_short_names(&graph, &solvers);
             write_atomically(&folder.join(FLAME_GRAPH), graph.as_bytes())?;
         }
         Ok(())
@@ -173,9 +177,9 @@ impl Explained {
     pub(crate) fn json(&self) -> serde_json::Result<String> {
         let json = serde_json::json!({
             "where_time_goes": self.where_time_goes,
-            "growth": self.growth,
             "stuck": self.location.json(),
             "against": self.against,
+            "variants": self.variants,
             "quantifiers": self.quantifiers,
             "template": self.template,
         });
@@ -230,9 +234,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let fit = |limit: Duration| limit.min(left().max(SAMPLED));
     let named = args.instrumented.as_ref();
     let observed = Observed { cpu: fit(args.observe_limit), soft: args.observe_soft_limit };
-    let scaled = Limits { each: args.limit, all: args.budget };
-    let mut explainer =
-        Explainer::open(&target, named, observed, scaled, &profiles, &cache, interrupt)?;
+    let explainer = Explainer::open(&target, named, observed, &profiles, &cache, interrupt)?;
     let where_time_goes = explainer.where_time_goes(&script, relative.as_ref(), interrupt)?;
 
     let sampler = Sampler::default();
@@ -251,21 +253,28 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let quantifiers =
         Instantiations::of(&script, relative.as_ref(), &target, fit(args.limit), interrupt)?;
 
+    // A twin is quick if it saves half of the time.
+    let twins_limit = limit.min(Duration::from_secs_f64(run.cpu_seconds / 2.0)).max(limit / 10);
+    let pool = msf_support::threads::thread_pool(args.jobs.get())?;
+    let variants = variants::run(&script, &prover, twins_limit, &pool, judge)?;
+
     let solvers = [&target, reference.solver()];
-    let meter = Meter::default();
-    let budget = left();
-    let growing = template::find(&script, solvers, args.limit, budget, &meter, interrupt)?;
-    let growth = if let Some(growing) = &growing {
-        template::to_growth(growing, solvers, args.limit)
-    } else {
-        let spent = Duration::from_secs_f64(meter.spent().solver_seconds);
-        explainer.scaled.all = budget.saturating_sub(spent);
-        let pool = msf_support::threads::thread_pool(args.jobs.get())?;
-        explainer.growth(&script, &prover, &reference, &pool, judge)?
-    };
+    let mut growing = template::find(&script, solvers, args.limit, left(), interrupt)?;
+    if let Some(growing) = &mut growing {
+        growing.add_places(&explainer);
+    }
 
     let template = growing.as_ref().and_then(|it| GrowthReport::of(it, target.profile.dialect));
-    let explained = Explained { where_time_goes, growth, location, against, quantifiers, template };
+    let explained = Explained {
+        where_time_goes,
+        solvers: solvers.map(Solver::label),
+        location,
+        against,
+        variants,
+        limit_seconds: twins_limit.as_secs_f64(),
+        quantifiers,
+        template,
+    };
 
     if let Some(folder) = &args.out {
         explained.write(folder)?;

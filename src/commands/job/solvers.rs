@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use crate::commands::console::SetupStatus;
-use crate::defects::explain::explainer::{Explainer, Limits, Observed};
+use crate::defects::explain::explainer::{Explainer, Observed};
 use crate::defects::oracle::model_search;
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::oracle::references::Reference;
@@ -142,10 +142,9 @@ pub(crate) fn open_explainer(
     let cache = Cache::locate()?;
     let profiles = known_profiles(profiles, &cache)?;
     let observed = Observed { cpu: session.limit(), soft: 0 };
-    let scaled = Limits { each: session.short_limit(), all: session.limit() };
 
     let target = session.target.solver();
-    match Explainer::open(target, None, observed, scaled, &profiles, &cache, interrupt) {
+    match Explainer::open(target, None, observed, &profiles, &cache, interrupt) {
         Err(_) if interrupt.is_set() => Ok(None),
         explainer => explainer.map(Some),
     }

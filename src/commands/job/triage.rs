@@ -66,7 +66,7 @@ pub(crate) struct TriageRequest {
     /// What is known already: earlier runs and triages, patterns or scripts. Their causes are left
     /// out.
     pub known: Vec<PathBuf>,
-    /// Leave out where the time goes and how it grows.
+    /// Leave out where the time goes.
     pub no_explain: bool,
     /// Scripts to reduce at once.
     pub jobs: NonZeroUsize,
@@ -404,9 +404,6 @@ impl Triaging<'_> {
     fn plot_growth(&self, defect: &DefectReport) -> anyhow::Result<()> {
         let name = format!("{:03}", defect.number);
         let cluster = self.args.out.join(CLUSTERS).join(&name);
-        if let Some(growth) = &defect.growth {
-            report::write_growth(growth, &cluster)?;
-        }
 
         if let Some((growth, confirmed)) =
             defect.cause.growth.as_ref().zip(defect.confirmed.as_ref())
@@ -414,7 +411,7 @@ impl Triaging<'_> {
             let of_run = self.run.iter().map(|run| run.root().join(names::DEFECTS).join(&name));
             for folder in of_run.chain([cluster]).filter(|it| it.is_dir()) {
                 let solvers = [&*confirmed.target, &confirmed.reference];
-                report::write_growth_of_template(growth, solvers, &folder)?;
+                report::write_growth(growth, solvers, &folder)?;
             }
         }
         Ok(())

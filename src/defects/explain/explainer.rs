@@ -1,13 +1,11 @@
-//! The instrumented build of a target, and the limits of the runs that explain a script.
+//! The instrumented build of a target, which counts the lines that a script executes.
 
 use std::time::Duration;
 
 use anyhow::Context;
 
-use super::{Growth, Scaling, WhereTime, hot};
-use crate::defects::oracle::OracleError;
-use crate::defects::oracle::judge::Judge;
-use crate::defects::oracle::prover::{InstalledProver, Prover};
+use super::profile::describe_place;
+use super::{WhereTime, hot, readable};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::coverage::FunctionTable;
 use msf_solvers::evaluate::{EvaluateError, Fusion, Instrumented, Observe};
@@ -15,15 +13,6 @@ use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::{ProfileError, Profiles, SolverSpec, Source};
 use msf_solvers::solver::provision::{Cache, ProvisionError, find};
-
-/// CPU time of the runs on scaled copies.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Limits {
-    /// Of each run.
-    pub(crate) each: Duration,
-    /// Of all together.
-    pub(crate) all: Duration,
-}
 
 /// What ends a run that counts lines.
 #[derive(Clone, Copy, Debug)]
@@ -34,12 +23,9 @@ pub(crate) struct Observed {
     pub(crate) soft: u64,
 }
 
-/// The instrumented target with the names of its functions, or why there is none, and what
-/// explaining may take.
+/// The instrumented target with the names of its functions, or why there is none.
 pub(crate) struct Explainer {
     counting: Result<(Observe, FunctionTable), String>,
-    /// CPU time of the runs on scaled copies.
-    pub(crate) scaled: Limits,
 }
 
 impl Explainer {
@@ -49,7 +35,6 @@ impl Explainer {
         target: &Solver,
         named: Option<&SolverSpec>,
         observed: Observed,
-        scaled: Limits,
         profiles: &Profiles,
         cache: &Cache,
         interrupt: &Interrupt,
@@ -58,12 +43,24 @@ impl Explainer {
             Ok(solver) => Ok(counting(solver, observed, cache, interrupt)?),
             Err(reason) => Err(reason),
         };
-        Ok(Explainer { counting, scaled })
+        Ok(Explainer { counting })
     }
 
     /// Whether there is an instrumented build.
     pub(crate) fn counts(&self) -> bool {
         self.counting.is_ok()
+    }
+
+    /// Where the instrumented build defines a function, as `FILE:LINE`; `None` if it has overloads.
+    pub(crate) fn find_definition(&self, function: &str) -> Option<String> {
+        let (_, table) = self.counting.as_ref().ok()?;
+        // The name is part of its mangled form, so few symbols have to be demangled.
+        let word = function.rsplit("::").next()?;
+        let all = (0..table.count() as u32).filter_map(|it| table.get(it));
+        let mut found = all.filter(|it| it.name.contains(word) && readable(&it.name) == function);
+
+        let only = found.next().filter(|_| found.next().is_none())?;
+        Some(describe_place(&only.file, only.line))
     }
 
     /// Counts, and ranks what grew against `fast`, a relative that the target answers.
@@ -87,19 +84,6 @@ impl Explainer {
                 ),
             },
         })
-    }
-
-    /// Runs scaled copies on target and reference.
-    pub(crate) fn growth(
-        &self,
-        script: &Script,
-        target: &InstalledProver,
-        reference: &dyn Prover,
-        pool: &rayon::ThreadPool,
-        judge: Judge<'_>,
-    ) -> Result<Growth, OracleError> {
-        let Limits { each: limit, all: budget } = self.scaled;
-        Scaling { target, reference, limit, budget, pool }.measure(script, judge)
     }
 }
 

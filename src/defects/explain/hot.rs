@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::names::readable;
 use super::rank::{Profile, Ranking};
-use super::scaling::without_assertions;
-use msf_smt::smtlib::script::Script;
+use msf_smt::operator::declarations::is_status;
+use msf_smt::smtlib::script::{Command, Script};
 use msf_solvers::coverage::{FunctionTable, LineCounts, SourceFunction};
 use msf_solvers::evaluate::{Counted, EvaluateError, Observe};
 use msf_solvers::solver::process::Interrupt;
@@ -84,4 +84,21 @@ pub(crate) fn hot(
         fast: fast.as_ref().map(totals),
         ranking: Ranking::of(&profile(&slow), &before, &profile(&empty), location),
     }))
+}
+
+/// The script with nothing asserted, assumed or optimised.
+fn without_assertions(script: &Script) -> Script {
+    let mut script = script.clone();
+    script.commands.retain(|command| match command {
+        Command::Assert(_) | Command::GetValue(_) => false,
+        Command::Other(text) if is_status(*text) => false,
+        other => !other.is_optimised(),
+    });
+
+    for command in &mut script.commands {
+        if matches!(command, Command::CheckSatAssuming(_)) {
+            *command = Command::CheckSat;
+        }
+    }
+    script
 }

@@ -132,6 +132,11 @@ impl Location {
         clear.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, name)| name)
     }
 
+    /// The functions that have a measurable share of the samples.
+    pub(crate) fn list_functions(&self) -> Vec<String> {
+        self.stacks().map(Stacks::shares).unwrap_or_default().into_keys().collect()
+    }
+
     pub(super) fn stacks(&self) -> Option<&Stacks> {
         self.stacks.as_ref().ok()
     }

@@ -1,12 +1,11 @@
-//! Why a defect is slow: where in the target's source the time goes, and how it grows with the
-//! script.
+//! Why a defect is slow: where in the target's source the time goes.
 //!
-//! [`Hot`] compares the counts of an instrumented run with those of a fast relative; [`Growth`]
-//! runs scaled copies of the script. Both are plain data for a defect's [report](super::reports).
+//! [`Location`] has the sampled stacks of one run. [`Hot`] compares the counts of an instrumented
+//! run with those of a fast relative. Both are plain data for a defect's [report](super::reports).
 
-pub(crate) mod growth;
 pub(crate) mod variants;
 
+mod callgrind;
 mod changes;
 mod component;
 mod contrast;
@@ -15,25 +14,22 @@ pub(crate) mod explainer;
 mod location;
 mod sampler;
 pub(crate) mod stacks;
-pub(crate) mod fit;
 mod hot;
 mod names;
+pub(crate) mod profile;
 mod quantifiers;
 pub(crate) mod rank;
-mod scaling;
 
+pub(crate) use callgrind::{VALGRIND, count_calls, read_callgrind};
 pub(crate) use changes::{Change, Changes};
 pub(crate) use component::Component;
 pub(crate) use contrast::Contrast;
-pub(crate) use fit::{Fit, Form, Law};
-pub(crate) use growth::{Along, Growth, Measured, Point, Scaling};
 pub(crate) use hot::{Hot, RunTotals, hot};
 pub(crate) use location::{FLAME_GRAPH, Location};
 pub(crate) use names::{function_of, readable};
 pub(crate) use quantifiers::{Instantiations, quantifier_instances};
 pub(crate) use rank::{HotFunction, Ranking};
 pub(crate) use sampler::{Frames, Sampled, Sampler, record_samples, sampled_frames};
-pub(crate) use scaling::{Dimension, scaled};
 
 use serde::{Deserialize, Serialize};
 

@@ -186,7 +186,7 @@ fn is_general(function: &str) -> bool {
 
 /// The class or namespace of the theory solver that a function belongs to: `smt::theory_str`,
 /// `cvc5::internal::theory::strings`.
-pub(super) fn theory_of(function: &str) -> Option<&str> {
+pub(crate) fn theory_of(function: &str) -> Option<&str> {
     let (_, rest) =
         function.split_once("::theory_").or_else(|| function.split_once("::theory::"))?;
     let name = rest

@@ -1,4 +1,5 @@
-//! The function whose cost grows. One fix is one function, whatever rules and theories show it.
+//! The function in which a short sample finds a slow run. It costs little, so it guides the search
+//! and the reduction. The [chain](super::chain) of a reduced template then names the loop.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -148,6 +149,6 @@ fn is_of_sat_search(function: &str) -> bool {
     SEARCH.iter().any(|part| function.contains(part))
 }
 
-fn is_container(function: &str) -> bool {
+pub(super) fn is_container(function: &str) -> bool {
     is_generic(function) || CONTAINERS.iter().any(|part| function.contains(part))
 }

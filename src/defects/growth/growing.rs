@@ -5,6 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::Result;
+use super::chain::Chain;
 use super::function::Function;
 use super::law::Law;
 use super::series::{Demand, Point, Series};
@@ -29,12 +30,27 @@ pub(crate) struct Growing {
     pub(crate) function: Function,
     /// `None` until new processes have timed this template.
     pub(crate) series: Option<Series>,
+    /// `None` until it is reduced, and if no loop was found.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) chain: Option<Chain>,
 }
 
 impl Growing {
     /// What a report says of one, as far as the grouping needs it.
-    pub(crate) fn in_function(name: Option<&str>) -> Self {
-        Growing { function: Function::named(name.map(str::to_owned)), ..Growing::default() }
+    pub(crate) fn in_function(name: Option<&str>, chain: Option<Chain>) -> Self {
+        Growing { function: Function::named(name.map(str::to_owned)), chain, ..Growing::default() }
+    }
+
+    /// The function that reports name.
+    pub(crate) fn looping_function(&self) -> Option<&str> {
+        self.chain.as_ref().map(|it| it.function.as_str()).or(self.function.name.as_deref())
+    }
+
+    /// Whether one fix would cure both. Samples decide until both have counts.
+    pub(crate) fn has_loop_of(&self, other: &Growing) -> bool {
+        let chains = self.chain.as_ref().zip(other.chain.as_ref());
+        let by_counts = chains.and_then(|(ours, theirs)| ours.is_same_as(theirs));
+        by_counts.unwrap_or_else(|| self.function.is_same_as(&other.function))
     }
 
     pub(super) fn sized(&self) -> SizedScript<'_> {
@@ -96,7 +112,7 @@ impl Growing {
         }
 
         let function = Function::of(&timer.sample(self.sized(), self.long_sample_limit())?.1);
-        Ok(Ok(Growing { series: Some(series), function, ..self }))
+        Ok(Ok(Growing { series: Some(series), function, chain: None, ..self }))
     }
 
     /// The same defect at twice the size; `None` unless the reference is quick and the target slow

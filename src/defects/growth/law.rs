@@ -4,8 +4,7 @@ use std::fmt;
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
-
-use crate::defects::explain::fit::line;
+use statrs::statistics::Statistics;
 
 /// Fewest sizes that show a law.
 pub(super) const FEWEST_SIZES: usize = 4;
@@ -66,6 +65,26 @@ pub(super) fn fit_degree(points: &[(f64, f64)]) -> Option<f64> {
 
 fn on_logarithmic_axes(points: &[(f64, f64)]) -> Vec<(f64, f64)> {
     points.iter().map(|&(size, cost)| (libm::log(size), libm::log(cost))).collect()
+}
+
+/// The least-squares line through some points.
+struct Line {
+    slope: f64,
+    r_squared: f64,
+}
+
+/// `None` if there are fewer than three points, or all have the same x.
+fn line(points: &[(f64, f64)]) -> Option<Line> {
+    let (xs, ys): (Vec<f64>, Vec<f64>) = points.iter().copied().unzip();
+    let [of_x, of_y] = [&xs, &ys].map(Statistics::variance);
+    if points.len() < 3 || of_x <= 0.0 {
+        return None;
+    }
+
+    let covariance = xs.iter().covariance(ys.iter());
+    let slope = covariance / of_x;
+    let r_squared = if of_y > 0.0 { slope * covariance / of_y } else { 1.0 };
+    Some(Line { slope, r_squared })
 }
 
 /// What a time does, such as "grows as n^2.1".

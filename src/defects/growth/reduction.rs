@@ -54,7 +54,7 @@ impl Growing {
                 } else if failed.contains(&edit) {
                     continue;
                 } else if self.holds_for(&template, reference_limit, timer)? {
-                    best = Growing { template, series: None, ..best };
+                    best = Growing { template, series: None, chain: None, ..best };
                     continue 'simpler;
                 }
                 failed.push(edit);

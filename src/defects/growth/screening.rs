@@ -3,8 +3,7 @@
 use super::Result;
 use super::function::Function;
 use super::growing::Growing;
-use super::timer::{SizedScript, Timer};
-use crate::defects::explain::Measured;
+use super::timer::{Measured, SizedScript, Timer};
 use crate::defects::oracle::role::Role;
 use msf_smt::template::{MOST_BYTES, Template};
 

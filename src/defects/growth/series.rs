@@ -5,8 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Result;
 use super::law::{FEWEST_SIZES, Law, fit_degree};
-use super::timer::{SizedScript, Timer};
-use crate::defects::explain::{self, Measured};
+use super::timer::{Measured, SizedScript, Timer};
 use crate::defects::oracle::judge::Thresholds;
 use crate::defects::oracle::role::Role;
 use msf_smt::template::{EXAMPLE_SIZE, MOST_BYTES, Template};
@@ -81,16 +80,6 @@ impl Point {
         let SizedScript { template, size } = sized;
         let bytes = template.text(size).map_or(0, |it| it.len());
         Ok((target.solved || target.ran_out).then_some(Point { size, bytes, target, reference }))
-    }
-
-    /// The released form of a point, as a scaled copy of the script of this size.
-    pub(crate) fn relative_to(&self, size: u32) -> explain::Point {
-        explain::Point {
-            factor: f64::from(self.size) / f64::from(size),
-            size: self.size.into(),
-            target: self.target.clone(),
-            reference: self.reference.clone(),
-        }
     }
 }
 

@@ -7,7 +7,6 @@ use std::time::Duration;
 use super::function::{Function, is_surely_sat_search};
 use super::timer::{SizedScript, Timer};
 use super::*;
-use crate::defects::explain::Measured;
 use crate::defects::explain::stacks::Stacks;
 use crate::defects::oracle::judge::{Source, Thresholds};
 use crate::defects::oracle::role::Role;
@@ -36,7 +35,7 @@ impl Timer for Formulas {
         let ran_out = text.is_some() && seconds > limit;
         let solved = text.is_some() && !ran_out;
         let result = if solved { "sat" } else { "timeout" }.to_owned();
-        Ok(Measured { result, seconds: seconds.min(limit), ran_out, solved })
+        Ok(Measured { result, seconds: seconds.min(limit), ran_out, solved, megabytes: 0 })
     }
 
     fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
@@ -44,7 +43,7 @@ impl Timer for Formulas {
     }
 }
 
-fn sample(folded: &[(&str, u32)]) -> Stacks {
+pub(super) fn sample(folded: &[(&str, u32)]) -> Stacks {
     let mut stacks = Stacks::default();
     for &(stack, count) in folded {
         let names: Vec<String> = stack.split(';').map(str::to_owned).collect();

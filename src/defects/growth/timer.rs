@@ -2,9 +2,12 @@
 
 use std::time::Duration;
 
+use serde::{Deserialize, Serialize};
+
 use super::Result;
+use crate::defects::explain::profile::Profile;
 use crate::defects::explain::stacks::Stacks;
-use crate::defects::explain::{Measured, Sampler};
+use crate::defects::explain::{Sampler, count_calls};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::meter::Meter;
 use crate::defects::oracle::role::Role;
@@ -16,6 +19,21 @@ use msf_solvers::evaluate::written::text_for;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::{RunOptions, Solver};
 use msf_solvers::solver::process::{Interrupt, Limits};
+
+/// One solver's run on one size.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Measured {
+    /// Its answer, as tables name it.
+    pub(crate) result: String,
+    pub(crate) seconds: f64,
+    /// Whether time or memory ran out, so that the seconds are a lower bound.
+    pub(crate) ran_out: bool,
+    /// Whether it answered `sat` or `unsat`.
+    pub(crate) solved: bool,
+    /// Its peak memory; 0 if that is not known.
+    #[serde(default)]
+    pub(crate) megabytes: u64,
+}
 
 /// One size of a template.
 #[derive(Clone, Copy)]
@@ -43,6 +61,15 @@ pub(crate) struct SolverTimer<'a> {
 }
 
 impl SolverTimer<'_> {
+    /// Counts the target's calls. The inner error says why it cannot.
+    pub(super) fn count(
+        &self,
+        sized: SizedScript<'_>,
+    ) -> Result<std::result::Result<Profile, String>> {
+        let text = write_for(self.sampled, sized).unwrap_or_default();
+        count_calls(self.sampled, &text, self.meter, self.interrupt)
+    }
+
     fn run(&self, solver: &Solver, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
         let Some(text) = write_for(solver, sized) else {
             return Ok(measure(&Timed::new(Answer::Unsupported(String::new()), 0.0), limit));
@@ -95,5 +122,6 @@ fn measure(timed: &Timed, limit: f64) -> Measured {
         seconds: timed.cpu_seconds,
         ran_out: ran_out(timed, Duration::from_secs_f64(limit)),
         solved: timed.answer.is_solved(),
+        megabytes: timed.peak_memory_bytes.div_ceil(1_000_000),
     }
 }

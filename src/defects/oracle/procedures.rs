@@ -56,6 +56,42 @@ const CVC5: &[Procedure] = &[
     Procedure("--decision=internal", WholeSolver, ALL),
 ];
 
+/// A part of the names of a pass's functions, and the option that turns it off.
+const Z3_PASSES: &[(&str, &str)] = &[
+    ("solve_eqs", "smt.solve_eqs=false"),
+    ("solve_eqs", "tactic.solve_eqs.context_solve=false"),
+    ("elim_unconstrained::", "smt.elim_unconstrained=false"),
+    ("propagate_values::", "smt.propagate_values=false"),
+    ("bound_simplifier::", "smt.bound_simplifier=false"),
+    ("relevancy_propagator", "smt.relevancy=0"),
+    ("model::compress", "model.compact=false"),
+    ("model::add_rec_funs", "model.user_functions=false"),
+];
+
+const CVC5_PASSES: &[(&str, &str)] = &[
+    ("NonClausalSimp::", "--simplification=none"),
+    ("StaticLearning::", "--no-static-learning"),
+    ("SymmetryBreaker::", "--no-symmetry-breaker"),
+    ("computePrenex", "--prenex-quant=none"),
+    ("InstStrategyCegqi::", "--no-cegqi"),
+    ("outputUnate", "--unate-lemmas=none"),
+];
+
+/// The options that turn off a pass to which one of these functions belongs.
+pub(crate) fn turn_off_passes(
+    family: &str,
+    functions: &[String],
+) -> impl Iterator<Item = &'static str> {
+    let passes = match family {
+        "cvc5" => CVC5_PASSES,
+        _ if family.starts_with("z3") => Z3_PASSES,
+        _ => &[],
+    };
+
+    let hot = passes.iter().filter(|(part, _)| functions.iter().any(|it| it.contains(part)));
+    hot.map(|(_, option)| *option)
+}
+
 /// The options with which maintainers often reply to a report in this theory. Blanks separate
 /// options that only work together.
 pub(crate) fn other_procedures(family: &str, theory: Theory) -> Vec<&'static str> {

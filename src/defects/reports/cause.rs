@@ -9,6 +9,7 @@ use super::growth::GrowthReport;
 use super::related::Related;
 use super::{Diagnosis, Doubt, Robustness};
 use crate::defects::explain::Location;
+use crate::defects::explain::variants::WITH_LOGIC;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::theory::Theory;
@@ -46,6 +47,9 @@ pub(crate) struct CauseReport {
     pub(crate) diagnosis: Option<Diagnosis>,
     /// Options with which the target answers.
     pub(crate) cures: Vec<String>,
+    /// The smallest change of the script with which it answers, in words.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) quick_twin: Option<String>,
     pub(crate) culprit: Option<Culprit>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) onset: Option<Onset>,
@@ -103,6 +107,12 @@ impl CauseReport {
         has_no_law || self.robustness_of_law().is_some_and(|it| it != Robustness::Stable)
     }
 
+    /// Whether the script's own logic makes the target quick. The other procedure of the general
+    /// logic is often deliberate.
+    pub(super) fn needs_general_logic(&self) -> bool {
+        self.quick_twin.as_ref().is_some_and(|it| it.starts_with(WITH_LOGIC))
+    }
+
     /// Whether its law may count as evidence of a regression.
     pub(super) fn has_reliable_law(&self) -> bool {
         self.doubt.is_none()
@@ -126,15 +136,17 @@ impl CauseReport {
 
     /// Sentences on the options and forms with which the target is quick.
     pub(super) fn describe_quick_runs(&self) -> Vec<String> {
+        let cures: Vec<String> = self.cures.iter().map(|it| code(it)).collect();
+        let cures = (!cures.is_empty()).then(|| format!("with {}", cures.join(" or ")));
+        let twin = self.quick_twin.as_ref().map(|it| format!("the same script {}", plain(it)));
+
         let mut sentences = Vec::new();
-        if !self.cures.is_empty() {
-            let cures: Vec<String> = self.cures.iter().map(|it| code(it)).collect();
-            let answers = match &self.growth {
-                Some(growth) => format!("At n = {}, the target is quick", growth.size),
-                None => "The target answers".to_owned(),
-            };
-            sentences.push(format!("{answers} with {}.", cures.join(" or ")));
-        }
+        let (answers, on) = match &self.growth {
+            Some(growth) => (format!("At n = {}, the target is quick", growth.size), "on "),
+            None => ("The target answers".to_owned(), ""),
+        };
+        sentences.extend(twin.map(|twin| format!("{answers} {on}{twin}.")));
+        sentences.extend(cures.map(|cures| format!("{answers} {cures}.")));
 
         sentences.extend(self.describe_forms_of_law().map(str::to_owned));
         sentences
@@ -274,16 +286,20 @@ pub(crate) struct Onset {
 impl Onset {
     /// Sentences of Markdown about `script`.
     fn describe(&self, script: &str) -> String {
-        let name = |version: &Version| plain(version.as_str());
-        let mut text = format!(
-            "In short runs, version {} answers {script} and {} does not.",
-            name(&self.good),
-            name(&self.bad)
-        );
+        format!(
+            "In short runs, version {} answers {script} and {} does not.{}",
+            plain(self.good.as_str()),
+            plain(self.bad.as_str()),
+            self.describe_earlier()
+        )
+    }
 
+    /// Further sentences, each after a blank.
+    pub(super) fn describe_earlier(&self) -> String {
+        let mut text = String::new();
         for (versions, outcome) in [(&self.also_bad, "fail too"), (&self.also_good, "answer")] {
             if !versions.is_empty() {
-                let names: Vec<String> = versions.iter().map(name).collect();
+                let names: Vec<String> = versions.iter().map(|it| plain(it.as_str())).collect();
                 let _ = write!(text, " Earlier versions that {outcome}: {}.", names.join(", "));
             }
         }

@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use super::CauseReport;
 use super::public::Public;
 use super::severity::Severity;
+use crate::defects::explain::WhereTime;
 use crate::defects::explain::variants::Variant;
-use crate::defects::explain::{Growth, WhereTime};
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::oracle::evidence::{Inputs, PrintedScript};
@@ -57,7 +57,8 @@ pub(crate) struct DefectReport {
     /// As `explain --json` has it.
     pub(crate) stuck: Option<serde_json::Value>,
     pub(crate) where_time_goes: Option<WhereTime>,
-    pub(crate) growth: Option<Growth>,
+    /// The times on scaled copies that a store of format 7 or earlier has.
+    pub(crate) growth: Option<serde_json::Value>,
     /// Of a confirmed defect.
     #[serde(skip)]
     pub(crate) evidence: Option<Evidence>,

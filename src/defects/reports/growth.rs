@@ -4,11 +4,12 @@ use std::fmt::Write;
 
 use serde::{Deserialize, Serialize};
 
+use super::chain;
 use super::evidence::seconds;
-use crate::defects::explain::Measured;
-use crate::defects::growth::{Growing, Law, Point};
+use crate::defects::growth::{Chain, Growing, Law, Measured, Point};
 use crate::defects::oracle::performance::Confirmed;
 use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::printer::assertions_in_brief;
 use msf_smt::template::EXAMPLE_SIZE;
 use msf_support::markdown::{Table, code, fenced, plain, plain_cell};
 
@@ -18,6 +19,9 @@ pub(crate) const PROGRAM: &str = "grow.py";
 pub(crate) const PRIVATE_PROGRAM: &str = "private-grow.py";
 /// A table shows the smallest size, and so many of the largest.
 const MOST_ROWS: usize = 7;
+/// It shows the memory if that grows by so many megabytes.
+const LEAST_MEGABYTES: u64 = 200;
+const LONGEST_BRIEF: usize = 80;
 
 /// The fields are the keys of `cause.growth` in `report.json`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -27,11 +31,16 @@ pub(crate) struct GrowthReport {
     pub(crate) measure: String,
     /// The function whose cost grows.
     pub(crate) function: Option<String>,
+    #[serde(default)]
+    pub(crate) chain: Option<Chain>,
     /// The size of `reduced.smt2`.
     pub(crate) size: u32,
     pub(crate) sizes: Vec<Point>,
     /// The script at a small size, as the target reads it.
     pub(crate) example: String,
+    /// Its commands that the size before does not have.
+    #[serde(default)]
+    growing_part: String,
     pub(crate) python: String,
     /// The target's dialect, if it does not read what that program prints.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -42,28 +51,40 @@ impl GrowthReport {
     /// `None` until the template is timed.
     pub(crate) fn of(growing: &Growing, dialect: Dialect) -> Option<Self> {
         let series = growing.series.as_ref()?;
-        let example = Growing { size: EXAMPLE_SIZE, ..growing.clone() };
+        let [smaller, example] = [EXAMPLE_SIZE - 1, EXAMPLE_SIZE]
+            .map(|size| Growing { size, ..growing.clone() }.text(dialect));
 
         Some(GrowthReport {
             law: series.law,
             measure: growing.template.measure().to_string(),
-            function: growing.function.name.clone(),
+            function: growing.looping_function().map(str::to_owned),
+            chain: growing.chain.clone(),
             size: growing.size,
             sizes: series.points.clone(),
-            example: example.text(dialect),
+            growing_part: find_new_commands(&example, &smaller),
+            example,
             python: growing.template.python(),
             dialect: (!growing.is_spelled_alike_in(dialect)).then(|| dialect.name().to_owned()),
         })
     }
 
-    /// The law, the example, the table of sizes and the program.
+    /// What a list shows of its script.
+    pub(crate) fn in_brief(&self) -> String {
+        match self.growing_part.char_indices().nth(LONGEST_BRIEF) {
+            Some((end, _)) => format!("{}…", &self.growing_part[..end]),
+            None if self.growing_part.is_empty() => assertions_in_brief(&self.example),
+            None => self.growing_part.clone(),
+        }
+    }
+
+    /// The law, the example, the table of sizes, the chain and the program.
     pub(crate) fn markdown(&self, target: &str, reference: &str) -> String {
         format!(
             "{} This is the script for n = {EXAMPLE_SIZE}:\n\n{}\n{}\n\
              Save this program as `{PROGRAM}` in an empty folder. {}:\n\n{}",
             self.describe_law(target),
             fenced("smt2", self.example.trim_end()),
-            self.table(target, reference),
+            self.tables(target, reference),
             self.describe_command(),
             fenced("python", self.python.trim_end())
         )
@@ -76,7 +97,7 @@ impl GrowthReport {
         reference: &str,
         instead: &str,
     ) -> String {
-        format!("{}\n\n{}\n{instead}\n", self.describe_law(target), self.table(target, reference))
+        format!("{}\n\n{}\n{instead}\n", self.describe_law(target), self.tables(target, reference))
     }
 
     pub(super) fn describe_command(&self) -> String {
@@ -102,24 +123,45 @@ impl GrowthReport {
 
         let mut out =
             format!("The CPU time of {} {law}, where n is {measure}.{words}", plain(target));
-        if let Some(function) = &self.function {
+        if let Some(function) = self.function.as_ref().filter(|_| self.chain.is_none()) {
             let _ = write!(out, " Most of it is spent in {}.", code(function));
         }
         out
     }
 
-    fn table(&self, target: &str, reference: &str) -> String {
+    /// The times, and then the chain.
+    fn tables(&self, target: &str, reference: &str) -> String {
         let skipped = self.sizes.len().saturating_sub(MOST_ROWS).max(1);
         let rows = self.sizes.iter().take(1).chain(self.sizes.iter().skip(skipped));
 
-        Table::of(rows)
+        let mut times = Table::of(rows)
             .right("n", |it| it.size)
             .right("bytes", |it| it.bytes)
-            .right(&plain_cell(target), |it| describe_run(&it.target))
+            .right(&plain_cell(target), |it| describe_run(&it.target));
+        if self.needs_memory() {
+            times = times.right("its memory", |it| format!("{} MB", it.target.megabytes));
+        }
+        let times = times
             .right(&plain_cell(reference), |it| describe_run(&it.reference))
-            .left("answer", |it| it.reference.result.clone())
-            .to_string()
+            .left("answer", |it| it.reference.result.clone());
+
+        let chain = self.chain.as_ref().map(|it| format!("\n{}", chain::markdown(it)));
+        format!("{times}{}", chain.unwrap_or_default())
     }
+
+    fn needs_memory(&self) -> bool {
+        let mut all = self.sizes.iter().map(|it| it.target.megabytes);
+        all.next().is_some_and(|first| all.any(|it| it >= first + LEAST_MEGABYTES))
+    }
+}
+
+/// Declarations count only if nothing else is new.
+fn find_new_commands(example: &str, smaller: &str) -> String {
+    let new = example.lines().filter(|line| smaller.lines().all(|it| it != *line));
+    let (declarations, others): (Vec<_>, Vec<_>) =
+        new.partition(|it| it.starts_with("(declare-fun") || it.starts_with("(declare-const"));
+
+    if others.is_empty() { declarations } else { others }.join(" ")
 }
 
 fn describe_run(run: &Measured) -> String {
@@ -138,4 +180,17 @@ pub(crate) fn title(confirmed: &Confirmed, growing: &Growing) -> String {
         confirmed.answer.name(),
         seconds(confirmed.reference_seconds())
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_list_shows_the_part_that_grows() {
+        let smaller = "(declare-fun x0 () Int)\n(assert (> x0 0))\n";
+        let example = format!("{smaller}(declare-fun x1 () Int)\n(define-fun t1 () Int x1)\n");
+
+        assert_eq!(find_new_commands(&example, smaller), "(define-fun t1 () Int x1)");
+    }
 }

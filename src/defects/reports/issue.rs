@@ -156,7 +156,7 @@ impl Issue<'_> {
 
     /// What it was reduced from, and what other versions make of it.
     fn context(&self) -> String {
-        let mut text = match self.found_bytes {
+        let text = match self.found_bytes {
             // Shorter names alone are no reduction.
             _ if !self.is_reduced && !matches!(self.public, Public::Original) => {
                 UNFINISHED.to_owned()
@@ -169,15 +169,19 @@ impl Issue<'_> {
             // A smaller one may exist, but have failed its confirmation or the test for luck.
             _ => "No smaller script was found that shows this as clearly.".to_owned(),
         };
+        plain(&text) + &self.describe_other_versions()
+    }
+
+    /// A further sentence after a blank, or nothing.
+    fn describe_other_versions(&self) -> String {
         let others: Vec<_> = self
             .asked()
             .map(|(name, cell)| format!("{name} {} ({:.2} s)", cell.result, cell.seconds))
             .collect();
-        if !others.is_empty() {
-            let _ =
-                write!(text, " Other solvers and versions, one run each: {}.", others.join(", "));
+        if others.is_empty() {
+            return String::new();
         }
-        plain(&text)
+        format!(" Other solvers and versions, one run each: {}.", plain(&others.join(", ")))
     }
 
     fn target_row(&self) -> Option<&RunRow> {

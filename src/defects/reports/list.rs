@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::DefectReport;
 use super::dropped::{Dropped, write_dropped};
 use super::expenses::{Expense, told};
+use super::growth::GrowthReport;
 use super::rank::{count_ranked_last, split_ranked_last};
 use super::severity::{Class, Severity};
 use super::unreduced::{UnreducedCause, describe_unreduced};
@@ -237,7 +238,10 @@ fn table(defects: &[&DefectReport]) -> String {
     table
         .left("cause", |it| it.cause.headline_cell())
         .left("stuck in", |it| it.cause.function_cell())
-        .left("assertions", |it| code(&cell(&assertions_in_brief(&it.script))))
+        .left("assertions", |it| {
+            let growing = it.cause.growth.as_ref().map(GrowthReport::in_brief);
+            code(&cell(&growing.unwrap_or_else(|| assertions_in_brief(&it.script))))
+        })
         .to_string()
 }
 

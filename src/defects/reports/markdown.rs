@@ -2,10 +2,10 @@
 
 use std::fmt::{self, Write};
 
-use super::explanation::{how_it_grows, where_time_goes};
+use super::explanation::where_time_goes;
 use super::{DefectReport, Evidence, Member, PatternReport, evidence};
+use crate::defects::explain::WhereTime;
 use crate::defects::explain::variants::Variant;
-use crate::defects::explain::{Growth, WhereTime};
 use crate::defects::known;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
@@ -60,11 +60,7 @@ impl DefectReport {
         out.extend(
             (!self.variants.is_empty()).then(|| variants(self.variants.iter(), self.limit_seconds)),
         );
-        out += &explanations(
-            self.versions_to_show().as_ref(),
-            self.where_time_goes.as_ref(),
-            self.growth.as_ref(),
-        );
+        out += &explanations(self.versions_to_show().as_ref(), self.where_time_goes.as_ref());
         // A string cannot fail to be written to.
         let _ = self.write_members(&mut out);
         if self.as_found.text != self.script && self.as_found.text.len() <= MOST_SHOWN {
@@ -190,13 +186,8 @@ pub(crate) fn variants<'a>(
 }
 
 /// A section for each of these that was measured.
-pub(crate) fn explanations(
-    versions: Option<&Matrix>,
-    place: Option<&WhereTime>,
-    growth: Option<&Growth>,
-) -> String {
+fn explanations(versions: Option<&Matrix>, place: Option<&WhereTime>) -> String {
     let versions = versions.map(|versions| format!("## Other versions\n\n{}", versions.markdown()));
-    let sections =
-        [versions, place.map(where_time_goes), growth.map(how_it_grows)].into_iter().flatten();
+    let sections = [versions, place.map(where_time_goes)].into_iter().flatten();
     sections.fold(String::new(), |all, section| format!("{all}\n{}\n", section.trim_end()))
 }

@@ -111,19 +111,17 @@ pub(crate) fn rank(defects: &mut [DefectReport]) {
 
 fn sort(defects: &mut [DefectReport]) {
     defects.sort_by_key(|it| {
-        (
-            !it.is_confirmed(),
-            it.cause.doubt,
-            it.cause.known_limit,
-            Reverse(it.severity.class),
-            it.cause.is_growth_doubtful(),
-            it.cause.support,
-            it.cause.related.is_some(),
-            it.cause.novelty,
-            Reverse(it.severity.other_versions),
-            Reverse(it.severity.members + it.cause.probable),
-            it.severity.key(),
-            it.number,
-        )
+        let cause = &it.cause;
+        let is_real = (!it.is_confirmed(), cause.doubt, cause.known_limit);
+        let is_severe = (Reverse(it.severity.class), cause.is_growth_doubtful());
+        let is_wanted = (cause.support, cause.needs_general_logic());
+        let is_new = (cause.related.is_some(), cause.novelty);
+
+        // More users meet a defect that hurts at a small size.
+        let size = cause.growth.as_ref().and_then(|it| it.size.checked_ilog2());
+        let scripts = it.severity.members + cause.probable;
+        let is_common = (size, Reverse(it.severity.other_versions), Reverse(scripts));
+
+        (is_real, is_severe, is_wanted, is_new, is_common, it.severity.key(), it.number)
     });
 }

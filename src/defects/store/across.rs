@@ -28,7 +28,7 @@ impl From<&CauseReport> for Signature {
             growing: cause
                 .growth
                 .as_ref()
-                .map(|it| Growing::in_function(it.function.as_deref()).into()),
+                .map(|it| Growing::in_function(it.function.as_deref(), it.chain.clone()).into()),
             ..Signature::default()
         }
     }

@@ -99,6 +99,13 @@ impl Entry {
         self.judged.as_ref().map_or_else(|| self.script(), |judged| &judged.script.0)
     }
 
+    /// The functions of its samples and of its chain.
+    pub(crate) fn list_hot_functions(&self) -> Vec<String> {
+        let sampled = self.location.iter().flat_map(|it| it.list_functions());
+        let steps = self.growing().and_then(|it| it.chain.as_ref()).map(|it| &it.steps);
+        sampled.chain(steps.into_iter().flatten().map(|it| it.function.clone())).collect()
+    }
+
     /// `None` unless it is slow by its size.
     pub(crate) fn growing(&self) -> Option<&Growing> {
         self.signature()?.growing.as_deref()

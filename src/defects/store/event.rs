@@ -12,7 +12,7 @@ use super::clues::Clues;
 use super::signature::Signature;
 use crate::defects::explain::stacks::Shares;
 use crate::defects::explain::variants::Variant;
-use crate::defects::explain::{Growth, Location, WhereTime};
+use crate::defects::explain::{Location, WhereTime};
 use crate::defects::growth::Growing;
 use crate::defects::known::{self, Trial};
 use crate::defects::matrix::Matrix;
@@ -367,11 +367,12 @@ pub(crate) struct Explained {
     pub(crate) versions: Option<Matrix>,
     #[serde(deserialize_with = "if_readable")]
     pub(crate) where_time_goes: Option<WhereTime>,
-    #[serde(deserialize_with = "if_readable")]
-    pub(crate) growth: Option<Growth>,
+    /// The times on scaled copies that a store of format 7 or earlier has. They are only passed on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) growth: Option<serde_json::Value>,
 }
 
-/// JSON has no infinite numbers, so a fit with one cannot be read again. It is then measured again.
+/// JSON has no infinite numbers, so a value with one cannot be read again. It is then measured again.
 fn if_readable<'de, D: Deserializer<'de>, T: DeserializeOwned>(
     deserializer: D,
 ) -> Result<Option<T>, D::Error> {

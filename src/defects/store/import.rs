@@ -172,7 +172,7 @@ pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store) {
         };
 
         // The target has changed since, so the template is timed again.
-        let form = Form::of_template(Growing { series: None, ..growing.clone() });
+        let form = Form::of_template(Growing { series: None, chain: None, ..growing.clone() });
         let candidate = Candidate { bred_as, script, text, search, origin, is_generated, clues };
         if let Some(id) = store.add_candidate(candidate) {
             store.note(id, Fact::Narrowed(Box::new(form)));

@@ -48,7 +48,7 @@ impl Link {
         let because = match self {
             Link::First => "the others are compared with it".into(),
             Link::Culprit => "it has the same first bad commit".into(),
-            Link::Growth => "the cost of the same function grows with its size".into(),
+            Link::Growth => "the same loop grows with its size".into(),
             Link::Shape => "it equals another script up to names and literals".into(),
             Link::Rewrite => {
                 let rewrites = list_operators(key.naming_operators(), None);

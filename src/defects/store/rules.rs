@@ -106,13 +106,13 @@ fn by_growth(pair: &Pair<'_>) -> Ruling {
     }
 }
 
-/// Whether the cost of one function grows in both; `None` if neither grows. Without symbols, the
-/// operators stand in for the function.
+/// Whether one loop grows in both; `None` if neither grows. Without symbols, the operators stand
+/// in for the loop.
 fn grow_alike(one: &Signature, other: &Signature) -> Option<bool> {
     match (&one.growing, &other.growing) {
         (None, None) => None,
         (Some(ours), Some(theirs)) => Some(
-            ours.function.is_same_as(&theirs.function)
+            ours.has_loop_of(theirs)
                 && (ours.function.name.is_some() || one.operators == other.operators),
         ),
         _ => Some(false),

@@ -356,15 +356,16 @@ impl Examine for Session {
             let lacks_cures = entry.explained.is_none() && !growing.function.is_sat_search();
             return lacks_cures || self.lacks_other_versions(entry);
         }
-        let Some(Explained { growth, where_time_goes, .. }) = entry.explained.as_deref() else {
+        let Some(Explained { where_time_goes, .. }) = entry.explained.as_deref() else {
             return true;
         };
-        let is_counted = matches!(where_time_goes, Some(WhereTime::Counted(_)));
-        self.lacks_other_versions(entry)
-            || self
-                .explainer
-                .as_ref()
-                .is_some_and(|explainer| growth.is_none() || explainer.counts() && !is_counted)
+
+        let lacks_counts = |explainer: &Explainer| match where_time_goes {
+            Some(WhereTime::Counted(_)) => false,
+            Some(WhereTime::NotCounted { .. }) => explainer.counts(),
+            None => true,
+        };
+        self.lacks_other_versions(entry) || self.explainer.as_ref().is_some_and(lacks_counts)
     }
 
     fn learn_pattern(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>, Error> {

@@ -21,7 +21,7 @@ pub(crate) enum Step {
     Locate,
     /// Learns the pattern of a cause.
     Generalise,
-    /// Tries variants, options, other versions and scaled copies of a defect.
+    /// Tries variants, options and other versions of a defect.
     Explain,
 }
 

@@ -10,7 +10,7 @@ use super::ledger::weigh_causes;
 use super::monitor::Doing;
 use super::running::FuzzRun;
 use super::templates::Templates;
-use crate::defects::explain::Measured;
+use crate::defects::growth::Measured;
 use crate::defects::growth::{Screening, Slow};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};

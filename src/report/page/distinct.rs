@@ -19,7 +19,7 @@ use crate::report::causes::{self, Reported};
 use crate::report::escape::{join, prose};
 use crate::report::figure::scale::grouped;
 use crate::report::figure::svg::{self, Styles};
-use crate::report::plots::growth::figure_of_template;
+use crate::report::plots::growth::figure;
 use crate::report::releases::Releases;
 use crate::report::study::{Distinct, Study};
 use msf_smt::template::EXAMPLE_SIZE;
@@ -139,7 +139,7 @@ fn render_script(defect: &Reported<'_>) -> Markup {
 fn render_growth(defect: &Reported<'_>, study: &Study) -> Markup {
     let Some(growth) = defect.cause.and_then(|it| it.growth.as_ref()) else { return html! {} };
     let config = &defect.run.config;
-    let figure = figure_of_template(growth, [&config.target, &config.reference]);
+    let figure = figure(growth, [&config.target, &config.reference]);
     let Ok(drawing) = &figure.drawing else { return html! {} };
 
     // The ids within a page must differ, and each run numbers its defects from 1.

@@ -96,17 +96,36 @@ fn names_of(command: &Command) -> Vec<Symbol> {
     }
 }
 
-/// The script with its assertions and its declarations in another order. Assertions move behind
-/// declarations of new names, but past no other command. Order 1 reverses the declarations, so that
-/// it differs even if there are only two.
+/// The script with its assertions and its declarations in another order. Order 1 reverses the
+/// declarations, so that it differs even if there are only two.
 pub fn shuffled(script: &Script, number: u32) -> Script {
-    let (mut rng, gives_name) = (rng_for(u64::from(number), 0, 0), giving_used_names(script));
-    let (mut commands, mut waiting) = (Vec::with_capacity(script.commands.len()), Vec::new());
+    let mut rng = rng_for(u64::from(number), 0, 0);
+    let mut script = reorder_assertions(script, |all| {
+        let count = all.len();
+        choose_front(&mut rng, all, count);
+    });
+
+    for declarations in script.commands.split_mut(|it| !matches!(it, Command::Declare(_))) {
+        if number == 1 {
+            declarations.reverse();
+        } else {
+            choose_front(&mut rng, declarations, usize::MAX);
+        }
+    }
+    script
+}
+
+/// Gives `order` each run of assertions. They move behind declarations of new names, but past no
+/// other command.
+pub fn reorder_assertions(script: &Script, mut order: impl FnMut(&mut [Command])) -> Script {
+    let gives_name = giving_used_names(script);
+    let mut commands = Vec::with_capacity(script.commands.len());
+    let mut waiting = Vec::new();
     let mut add_waiting = |commands: &mut Vec<Command>, waiting: &mut Vec<Command>| {
-        let count = waiting.len();
-        choose_front(&mut rng, waiting, count);
+        order(waiting);
         commands.append(waiting);
     };
+
     let mut used = FxHashSet::default();
     for command in script.commands.iter().cloned() {
         // A second meaning of a name would make the assertions before it ambiguous.
@@ -131,14 +150,6 @@ pub fn shuffled(script: &Script, number: u32) -> Script {
         commands.push(command);
     }
     add_waiting(&mut commands, &mut waiting);
-
-    for declarations in commands.split_mut(|it| !matches!(it, Command::Declare(_))) {
-        if number == 1 {
-            declarations.reverse();
-        } else {
-            choose_front(&mut rng, declarations, usize::MAX);
-        }
-    }
     Script { commands, terms: script.terms.clone() }
 }
 

@@ -1,8 +1,8 @@
-//! The template of a script that is slow by its size. It stands in for the scaled copies.
+//! The template of a script that is slow by its size.
 
 use std::time::Duration;
 
-use crate::defects::explain::{Along, Dimension, Growth, Sampler};
+use crate::defects::explain::Sampler;
 use crate::defects::growth::{Demand, Growing, SolverTimer, recognise};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::{Source, Thresholds};
@@ -11,9 +11,11 @@ use crate::defects::reports::growth::{PRIVATE_PROGRAM, PROGRAM};
 use crate::defects::reports::public::PRIVATE_NAMES;
 use msf_smt::anonymous::Renaming;
 use msf_smt::smtlib::script::Script;
-use msf_smt::template::Measure;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
+
+/// CPU time that is kept for the chain of the reduced template.
+const PROFILING: Duration = Duration::from_secs(8);
 
 /// Finds the template and reduces it, as far as `budget` of CPU time allows.
 pub(super) fn find(
@@ -21,11 +23,11 @@ pub(super) fn find(
     solvers: [&Solver; 2],
     limit: Duration,
     budget: Duration,
-    meter: &Meter,
     interrupt: &Interrupt,
 ) -> Result<Option<Growing>, OracleError> {
     let paying = &interrupt.with_budget_for_own_work_too(Some(budget));
     let sampler = &Sampler::default();
+    let meter = &Meter::default();
     let timer = SolverTimer { solvers, sampled: solvers[0], sampler, meter, interrupt: paying };
     let demand = demand_at(limit);
 
@@ -35,12 +37,11 @@ pub(super) fn find(
         let Some(found) = &best else { return Ok(()) };
 
         // The reduced template must be timed again, which takes about as long as the first time.
-        let timing = paying.spent();
+        let timing = paying.spent() + PROFILING;
         let is_over = || paying.spent() + timing >= budget;
-        if let Ok(reduced) = found.reduce_and_measure(demand, &timer, &is_over)? {
-            best = Some(reduced);
-        }
-        Ok(())
+        let reduced = found.reduce_and_measure(demand, &timer, &is_over)?;
+        best = reduced.ok().or(best.take());
+        best.as_mut().map_or(Ok(()), |it| it.add_chain(&timer))
     };
 
     match search() {
@@ -76,26 +77,4 @@ pub(super) fn make_programs(
         files.extend([(PROGRAM, renamed.python()), (PRIVATE_NAMES, renaming.table())]);
     }
     Ok(files)
-}
-
-/// The released form of a template's times. It has no dimension for a depth or for commands.
-pub(super) fn to_growth(growing: &Growing, solvers: [&Solver; 2], limit: Duration) -> Growth {
-    let dimension = match growing.template.measure() {
-        Measure::Assertions => Some(Dimension::Assertions),
-        Measure::Arguments => Some(Dimension::Arguments),
-        Measure::Length => Some(Dimension::StringLengths),
-        Measure::Width => Some(Dimension::Widths),
-        Measure::Numeral => Some(Dimension::Integers),
-        _ => None,
-    };
-    let sizes = growing.series.iter().flat_map(|it| &it.points);
-    let points: Vec<_> = sizes.map(|it| it.relative_to(growing.size)).collect();
-
-    Growth {
-        target: solvers[0].label(),
-        reference: solvers[1].label(),
-        limit_seconds: limit.as_secs_f64(),
-        trivial_seconds: points.first().map_or(0.0, |it| it.target.seconds),
-        dimensions: dimension.map(|it| Along::of_template(it, points)).into_iter().collect(),
-    }
 }

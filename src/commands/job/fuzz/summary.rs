@@ -216,7 +216,7 @@ impl Fuzzed {
         let mut lines = Vec::new();
         for defect in defects.iter().take(MOST_LISTED) {
             let assertions = match cause_of(&defect.name).and_then(|it| it.growth.as_ref()) {
-                Some(growth) => assertions_in_brief(&growth.example),
+                Some(growth) => growth.in_brief(),
                 None => {
                     assertions_in_brief(&std::fs::read_to_string(defect.best()).unwrap_or_default())
                 }

@@ -6,9 +6,9 @@ use std::fmt::{self, Write};
 use super::regression::History;
 use super::{Issue, MOST_INLINE};
 use crate::defects::oracle::performance::Confirmed;
-use crate::defects::reports::CauseReport;
 use crate::defects::reports::growth::{GrowthReport, PROGRAM};
 use crate::defects::reports::public::Public;
+use crate::defects::reports::{CauseReport, Onset};
 use msf_solvers::solver::installed::SAFE_MODE;
 use msf_solvers::solver::profile::{Profiles, SolverSpec, Source};
 use msf_support::markdown::plain;
@@ -52,7 +52,9 @@ impl Issue<'_> {
             }
             _ => String::new(),
         };
-        let context = [vec![history.to_string()], cause.describe_quick_runs()].concat().join(" ");
+        let earlier = cause.onset.as_ref().map(Onset::describe_earlier).unwrap_or_default();
+        let versions = format!("{history}{earlier}{}", self.describe_other_versions());
+        let context = [vec![versions], cause.describe_quick_runs()].concat().join(" ");
 
         format!(
             "{}\n\n{law}\n- Command: {}\n{}\n- Version: {}\n- System: {}\n\n{context}{}\n{origin}",

@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use super::diagnosis::Baseline;
 use super::{Analysis, Result};
 use crate::defects::oracle::forms::Form;
-use crate::defects::oracle::procedures::other_procedures;
+use crate::defects::oracle::procedures::{other_procedures, turn_off_passes};
 use crate::defects::reports::{Diagnosis, Robustness};
 use crate::defects::store::signature::Signature;
 use msf_smt::smtlib::script::Script;
@@ -53,12 +53,13 @@ impl Analysis<'_> {
         Ok(None)
     }
 
-    /// All cures for a report: the option that has changed, and those that choose another procedure
-    /// for the script's theory.
+    /// All cures for a report: the option that has changed, those that turn off a pass among the
+    /// hot `functions`, and those that choose another procedure for the script's theory.
     pub(in crate::defects::store) fn find_cures(
         &self,
         script: &Script,
         signature: &Signature,
+        functions: &[String],
         diagnosis: Option<&Diagnosis>,
     ) -> Result<Vec<String>> {
         // A changed option or a missing rewrite explains the defect, so it needs no further hint.
@@ -82,7 +83,10 @@ impl Analysis<'_> {
 
         let changed = if diagnosis.is_none() { self.find_curing_change(&baseline)? } else { None };
         let mut cures = Vec::from_iter(changed.map(|it| it.argument));
-        for option in other_procedures(&self.setting.family, signature.theory) {
+        let family = &self.setting.family;
+        for option in
+            turn_off_passes(family, functions).chain(other_procedures(family, signature.theory))
+        {
             if !cures.iter().any(|it| it == option) && self.is_cure(option, &baseline)? {
                 cures.push(option.to_owned());
             }

@@ -15,6 +15,7 @@ impl Analysis<'_> {
         self,
         growing: &Growing,
         signature: &Signature,
+        functions: &[String],
         trust: Trust,
     ) -> Result<Explained> {
         let analysis = self.fit_to_size(growing);
@@ -26,7 +27,7 @@ impl Analysis<'_> {
             Diagnosed::default()
         };
 
-        let cures = analysis.find_cures(&script, signature, diagnosis.as_ref())?;
+        let cures = analysis.find_cures(&script, signature, functions, diagnosis.as_ref())?;
         Ok(Explained { cures, diagnosis, onset, ..Explained::default() })
     }
 

@@ -120,8 +120,8 @@ fn a_growth_defect_gets_its_diagnosis_if_the_target_answers_just_within_its_limi
     let growing = Growing { series: Some(series), ..Growing::default() };
     let solvers = Releases::new(|it| slow_if(it.release >= 3)).answer_after(0.9);
 
-    let explained =
-        solvers.analyse(|it| it.explain_growth(&growing, &Signature::default(), Trust::Verified));
+    let explained = solvers
+        .analyse(|it| it.explain_growth(&growing, &Signature::default(), &[], Trust::Verified));
     assert_eq!(explained.diagnosis.expect("a diagnosis").first_bad, "3.0");
 }
 

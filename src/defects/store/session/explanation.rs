@@ -1,4 +1,4 @@
-//! What makes a report better: stacks, other forms, other versions, hot lines and growth.
+//! What makes a report better: stacks, other forms, other versions and hot lines.
 
 use super::Session;
 use crate::defects::explain::explainer::Explainer;
@@ -59,11 +59,6 @@ impl Session {
 
         if let Some(explainer) = &self.explainer {
             explained.where_time_goes = Some(find_hot_lines(explainer, entry, work)?);
-
-            let judge = self.judge(work);
-            let reference = self.references.answering(script, self.limit(), judge)?.prover();
-            explained.growth =
-                Some(explainer.growth(script, &self.target, reference, work.threads, judge)?);
         }
         Ok(explained)
     }
@@ -72,7 +67,13 @@ impl Session {
         let Some(signature) = entry.signature() else { return Ok(Vec::new()) };
         let diagnosis = entry.diagnosis().filter(|_| entry.reports_smallest_form());
 
-        Ok(self.analysis_of(entry, work).find_cures(entry.reported(), signature, diagnosis)?)
+        let functions = entry.list_hot_functions();
+        Ok(self.analysis_of(entry, work).find_cures(
+            entry.reported(),
+            signature,
+            &functions,
+            diagnosis,
+        )?)
     }
 
     /// `None` if the target has no safe mode, or that refuses the script. Safe mode takes other

@@ -4,11 +4,12 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use super::Session;
-use crate::defects::explain::Location;
+use crate::defects::explain::{Location, variants};
 use crate::defects::growth::{Demand, Growing, Series, SolverTimer, recognise};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::judge::Source;
+use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::performance::{
     self, ConfirmSettings, Confirmed, NotConfirmed, Reason, RunRow, Verdict,
 };
@@ -107,7 +108,17 @@ impl Session {
             Some(earlier) => earlier.clone(),
             // Any option or release may change the time of a hard problem.
             None if growing.function.is_sat_search() => Explained::default(),
-            None => self.analysis(work).explain_growth(growing, signature, trust)?,
+            None => {
+                let limit = clearly_within(growing.test_limit(Demand(self.thresholds(work))));
+                let script = growing.script();
+                let judge = self.judge(work).without_log();
+                let functions = entry.list_hot_functions();
+                Explained {
+                    variants: variants::run(&script, &self.target, limit, work.threads, judge)?,
+                    limit_seconds: limit.as_secs_f64(),
+                    ..self.analysis(work).explain_growth(growing, signature, &functions, trust)?
+                }
+            }
         };
 
         if self.lacks_other_versions(entry) {
@@ -127,14 +138,22 @@ impl Session {
 
         let measured =
             growing.reduce_and_measure(Demand(self.thresholds(work)), &timer, &is_over)?;
-        let unfinished = was_stopped.get();
-        Ok(match measured {
-            Ok(growing) => {
-                let form = Form::of_template(growing);
-                Fact::Reduced(Box::new(Reduced { form, unfinished, ..Reduced::default() }))
-            }
-            Err(why) => Fact::Dismissed(Dismissal::Unfit(why)),
-        })
+        let mut growing = match measured {
+            Ok(growing) => growing,
+            Err(why) => return Ok(Fact::Dismissed(Dismissal::Unfit(why))),
+        };
+
+        // An unfinished reduction is continued later, and gets its chain then.
+        let unfinished = match growing.add_chain(&timer) {
+            Err(OracleError::Interrupted) => true,
+            ended => ended.map(|()| was_stopped.get())?,
+        };
+        if let Some(explainer) = &self.explainer {
+            growing.add_places(explainer);
+        }
+
+        let form = Form::of_template(growing);
+        Ok(Fact::Reduced(Box::new(Reduced { form, unfinished, ..Reduced::default() })))
     }
 
     /// Load on the machine may have carried the last size past its limit. So if the target now
@@ -253,7 +272,7 @@ impl Session {
         let script = growing.script();
         let mut location =
             Location::of(&script, target, reference, &self.sampler, limit, meter, interrupt)?;
-        location.growing.clone_from(&growing.function.name);
+        location.growing = growing.looping_function().map(str::to_owned);
         Ok(location)
     }
 }

@@ -5,9 +5,10 @@
 //! confirmation refutes the result. The same formula with wider bit-vectors is as easy to read, and
 //! takes several times as long.
 
+mod widths;
+
 use std::time::Duration;
 
-use crate::defects::explain::{Dimension, scaled};
 use crate::defects::known::{Modulo, Pattern};
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow, SlowSettings};
@@ -41,9 +42,9 @@ impl Widening<'_> {
             slow.meter,
         );
         let property = Modulo { property: &slower, known };
-        for copy in scaled(core, Dimension::Widths).into_iter().filter(|copy| copy.factor > 1.0) {
-            if property.judge(&copy.script, Rigour::Whole, interrupt)? == Judgement::Holds {
-                return Ok(Some(copy.script));
+        for copy in (2..=4).filter_map(|factor| widths::widen(core, factor)) {
+            if property.judge(&copy, Rigour::Whole, interrupt)? == Judgement::Holds {
+                return Ok(Some(copy));
             }
         }
         Ok(None)

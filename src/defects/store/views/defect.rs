@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::defects::explain::Location;
+use crate::defects::explain::variants::find_quick;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::evidence::PrintedScript;
@@ -146,9 +147,13 @@ fn cause_report(
         onset: onset.or_else(|| explained?.onset.clone()),
         onset_as_found: as_found.and_then(|it| it.onset.clone()),
         cures: explained.map(|it| it.cures.clone()).unwrap_or_default(),
+        quick_twin: explained
+            .zip(best.confirmation())
+            .and_then(|(it, confirmed)| find_quick(&it.variants, &confirmed.answer))
+            .map(str::to_owned),
         culprit: links.iter().find_map(|&(id, _)| store.entries[id].culprit.clone()),
         function: match best.growing() {
-            Some(growing) => growing.function.name.clone(),
+            Some(growing) => growing.looping_function().map(str::to_owned),
             None => best.location.as_deref().and_then(Location::function).map(str::to_owned),
         },
         growth: best.growing().and_then(|it| GrowthReport::of(it, store.setting().dialect)),

@@ -68,6 +68,7 @@ impl Interrupt {
     }
 
     /// The same, but runs are also refused once our own work between them has taken as much again.
+    #[must_use]
     pub fn with_budget_for_own_work_too(&self, total: Option<Duration>) -> Interrupt {
         let total = total.unwrap_or(Duration::MAX);
         self.paid_by(Budget::new(total, total.max(LEAST_OWN_ALLOWANCE)))
