@@ -106,10 +106,6 @@ impl Simulated {
         Simulated { name: "simulated", rule: Box::new(rule), asked: Mutex::default() }
     }
 
-    pub(crate) fn with_name(self, name: &'static str) -> Self {
-        Simulated { name, ..self }
-    }
-
     /// The questions since the last call.
     pub(crate) fn take_asked(&self) -> Vec<Asked> {
         std::mem::take(&mut self.asked.lock().expect("no panic"))

@@ -98,7 +98,7 @@ pub(super) fn described(summary: &Summary) -> String {
     let mut say = |line: String| text.push_str(&line);
     say(format!(
         "kept: {}\nbytes {} -> {}, complexity {} -> {}, {} left\n\
-         {} attempts ({} more were known), {} accepted; {} solver runs, {} of them slow, {:.1} s \
+         {} ({} more were known), {} accepted; {} solver runs, {} of them slow, {:.1} s \
          of CPU time\n",
         summary.kept,
         before.bytes,
@@ -106,7 +106,7 @@ pub(super) fn described(summary: &Summary) -> String {
         before.complexity,
         after.complexity,
         counted(summary.assertions, "assertion"),
-        tests.judged,
+        counted(tests.judged as usize, "attempt"),
         tests.known,
         tests.accepted,
         spent.solver_calls,

@@ -156,7 +156,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use msf_smt::generator::{Generator, grammar};
+    use msf_smt::generator::grammar;
     use msf_smt::smtlib::dialect::Dialect;
     use msf_smt::smtlib::fragment::Fragment;
     use msf_support::random::rng_for;
