@@ -17,7 +17,7 @@ use msf_smt::template::Template;
 
 /// A sampled run gets this many CPU seconds, or so many times the reference's. The part that grows
 /// then has most of it.
-const SHORTEST_SAMPLE: f64 = 0.2;
+const SHORTEST_SAMPLE: f64 = 0.15;
 const SAMPLE_FACTOR: f64 = 3.0;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -83,7 +83,7 @@ impl Growing {
 
     /// The same for a report, in which the solver's start must not count.
     pub(crate) fn long_sample_limit(&self) -> f64 {
-        self.sample_limit() + 2.0 * SHORTEST_SAMPLE
+        self.sample_limit() + 3.0 * SHORTEST_SAMPLE
     }
 
     /// The limit of a regression test, which the target fails and the reference passes.
@@ -111,8 +111,11 @@ impl Growing {
             self.reference_seconds = last.reference.seconds;
         }
 
-        let function = Function::of(&timer.sample(self.sized(), self.long_sample_limit())?.1);
-        Ok(Ok(Growing { series: Some(series), function, chain: None, ..self }))
+        // A reduction keeps the function that screening has found.
+        if self.function.name.is_none() || demand.0.is_users() {
+            self.function = Function::of(&timer.sample(self.sized(), self.long_sample_limit())?.1);
+        }
+        Ok(Ok(Growing { series: Some(series), chain: None, ..self }))
     }
 
     /// The same defect at twice the size; `None` unless the reference is quick and the target slow
@@ -145,6 +148,11 @@ impl Growing {
 
         Ok(timer.time(Role::Reference, sized, 2.0 * demand.reference_limit())?.solved
             && timer.time(Role::Target, sized, limit)?.ran_out)
+    }
+
+    /// A law over several sizes is no luck, but other times may be.
+    pub(crate) fn has_law(&self) -> bool {
+        self.series.as_ref().is_some_and(|it| it.law.is_fitted())
     }
 
     /// Whether it has a law or a jump outside the SAT search. Otherwise the script may only be hard

@@ -15,23 +15,21 @@ const REFERENCE_FACTOR: f64 = 1.5;
 const REFERENCE_NOISE: f64 = 0.01;
 
 impl Growing {
-    /// A reduction has only short runs, so if its result shows no defect, the template is timed as
-    /// it was. The inner error says why that shows none either.
+    /// A reduction has only short runs, so if its result shows no defect, a template that was timed
+    /// before stays as it was. The inner error says why none shows a defect.
     pub(crate) fn reduce_and_measure(
         &self,
         demand: Demand,
         timer: &dyn Timer,
         is_over: &dyn Fn() -> bool,
     ) -> Result<std::result::Result<Growing, String>> {
-        let measure = |it: Growing| match it.series {
-            Some(_) => Ok(Ok(it)),
-            None => it.measure(demand, timer),
-        };
-
         let reduced = self.reduce(timer, is_over)?;
-        let is_changed = reduced != *self;
-        match measure(reduced)? {
-            Err(_) if is_changed => measure(self.clone()),
+        if reduced.series.is_some() {
+            return Ok(Ok(reduced));
+        }
+
+        match reduced.measure(demand, timer)? {
+            Err(_) if self.series.is_some() => Ok(Ok(self.clone())),
             Ok(it) if self.is_conclusive() && !it.is_conclusive() => Ok(Ok(self.clone())),
             measured => Ok(measured),
         }

@@ -4,6 +4,7 @@ use super::Result;
 use super::function::Function;
 use super::growing::Growing;
 use super::timer::{Measured, SizedScript, Timer};
+use crate::defects::explain::stacks::Stacks;
 use crate::defects::oracle::role::Role;
 use msf_smt::template::{MOST_BYTES, Template};
 
@@ -17,10 +18,12 @@ const NOTICEABLE: f64 = 0.02;
 /// that turn hard at once do so for both solvers.
 const FIRST_WORK: f64 = 0.06;
 /// The target is slow if it takes so many seconds, and so many times the reference's.
-const SLOW_SECONDS: f64 = 0.3;
-const SLOW_RATIO: f64 = 6.0;
+const SLOW_SECONDS: f64 = 0.2;
+const SLOW_RATIO: f64 = 4.0;
+/// It must take so many times that if it has turned slow at once, because no trend supports it.
+const SUDDEN: f64 = 1.5;
 /// A reference that takes longer leaves no room for a confirmation.
-const LONGEST_REFERENCE: f64 = 0.3;
+const LONGEST_REFERENCE: f64 = 0.15;
 /// The size doubles while the ratio of the times rises by this factor.
 const LEAST_RISE: f64 = 1.25;
 
@@ -58,6 +61,8 @@ struct Look {
     bytes: usize,
     target: Measured,
     reference: Measured,
+    /// Of a run that was expected to be the last one.
+    stacks: Option<Stacks>,
 }
 
 impl Look {
@@ -65,23 +70,18 @@ impl Look {
         (self.target.seconds + NOTICEABLE / 10.0) / (self.reference.seconds + NOTICEABLE / 10.0)
     }
 
-    fn is_slow(&self) -> bool {
-        self.target.seconds >= SLOW_SECONDS && self.ratio() >= SLOW_RATIO
-    }
+    /// The seconds from which the target's time on the next script has outgrown both that script
+    /// and the reference's time.
+    fn behind_from(&self, bytes: usize, reference: &Measured) -> f64 {
+        let longer = bytes as f64 / self.bytes as f64;
+        let in_step = self.ratio() * (reference.seconds + NOTICEABLE / 10.0);
 
-    /// The limit at which the target is slow on the next script, and has fallen behind.
-    fn next_limit(&self, bytes: usize) -> f64 {
-        let longer = (bytes as f64 / self.bytes as f64).max(2.0);
-        let behind = LEAST_RISE * self.target.seconds;
-        LEAST_RISE * longer * behind.max(SLOW_RATIO * self.reference.seconds)
+        LEAST_RISE * in_step.max(longer * self.target.seconds)
     }
+}
 
-    /// Whether the target's time has outgrown both the reference's and the script.
-    fn has_fallen_behind(&self, before: &Look) -> bool {
-        let longer = self.bytes as f64 / before.bytes as f64;
-        self.ratio() >= LEAST_RISE * before.ratio()
-            && self.target.seconds >= LEAST_RISE * longer * before.target.seconds
-    }
+fn slow_from(reference: &Measured) -> f64 {
+    SLOW_SECONDS.max(SLOW_RATIO * reference.seconds)
 }
 
 pub(crate) fn screen(
@@ -89,84 +89,133 @@ pub(crate) fn screen(
     patience: Patience,
     timer: &dyn Timer,
 ) -> Result<Screening> {
-    let at = |size| SizedScript { template, size };
-    let target = timer.time(Role::Target, at(FIRST_SIZE), FIRST_LIMIT)?;
+    let climb = Climb { template, patience, timer };
+    let target = timer.time(Role::Target, climb.at(FIRST_SIZE), FIRST_LIMIT)?;
     if !target.solved {
         return Ok(Screening { failure: Some(target.result), ..Screening::default() });
     }
 
-    let reference = timer.time(Role::Reference, at(FIRST_SIZE), FIRST_LIMIT)?;
-    let first = Look { size: FIRST_SIZE, bytes: 0, target, reference };
-    let last =
-        if first.reference.solved { climb(template, &first, patience, timer)? } else { None };
-    let Some(last) = last else { return Ok(Screening::default()) };
+    let reference = timer.time(Role::Reference, climb.at(FIRST_SIZE), FIRST_LIMIT)?;
+    let first = Look { size: FIRST_SIZE, bytes: 0, target, reference, stacks: None };
+    let noticeable = if first.reference.solved { climb.find_noticeable(&first)? } else { None };
+    let Some(noticeable) = noticeable else { return Ok(Screening::default()) };
 
+    let last = climb.follow(noticeable)?;
     let difference = libm::log2(last.ratio() / first.ratio());
-    if !last.is_slow() {
-        return Ok(Screening { difference, ..Screening::default() });
-    }
-
-    let Look { size, target, reference, .. } = last;
-    let mut growing = Growing {
-        template: template.clone(),
-        size,
-        reference_seconds: reference.seconds,
-        ..Growing::default()
-    };
-    growing.function = Function::of(&timer.sample(at(size), growing.sample_limit())?.1);
-    Ok(Screening {
-        difference,
-        slow: Some(Slow { growing, target, reference }),
-        ..Screening::default()
-    })
+    let slow = if last.target.ran_out { Some(climb.name_function(last)?) } else { None };
+    Ok(Screening { difference, slow, ..Screening::default() })
 }
 
-/// The last size at which the target has taken a noticeable time, and fallen behind.
-fn climb(
-    template: &Template,
-    first: &Look,
+/// No run of the target is longer than its verdict needs, so a look that runs out is slow.
+struct Climb<'a> {
+    template: &'a Template,
     patience: Patience,
-    timer: &dyn Timer,
-) -> Result<Option<Look>> {
-    let mut size = first.size;
-    let mut work = 0.0;
-    let mut last: Option<Look> = None;
+    timer: &'a dyn Timer,
+}
 
-    loop {
-        size *= if work < NOTICEABLE / 4.0 { 4 } else { 2 };
-        // A confirmation needs room for a further doubling.
-        let bytes = template.text(size).map_or(MOST_BYTES, |it| it.len());
-        if bytes.max(size as usize) > MOST_BYTES / 2 {
-            return Ok(last);
+impl Climb<'_> {
+    fn at(&self, size: u32) -> SizedScript<'_> {
+        SizedScript { template: self.template, size }
+    }
+
+    /// `None` if a confirmation would have no room for a further doubling.
+    fn count_bytes(&self, size: u32) -> Option<usize> {
+        let bytes = self.template.text(size)?.len();
+        (bytes.max(size as usize) <= MOST_BYTES / 2).then_some(bytes)
+    }
+
+    fn is_patient(&self) -> bool {
+        self.patience == Patience::WhileReferenceIsQuick
+    }
+
+    /// The first size at which the target takes a noticeable time, unless the reference does too.
+    fn find_noticeable(&self, first: &Look) -> Result<Option<Look>> {
+        let start = first.target.seconds;
+        let mut size = first.size;
+        let mut work = 0.0;
+
+        loop {
+            let factor = if work < NOTICEABLE / 4.0 { 4 } else { 2 };
+            size *= factor;
+            let Some(bytes) = self.count_bytes(size) else { return Ok(None) };
+
+            let target = self.timer.time(Role::Target, self.at(size), start + FIRST_WORK)?;
+            let linear = f64::from(factor) * work;
+            work = target.seconds - start;
+            if !(target.solved || target.ran_out) {
+                return Ok(None);
+            } else if work < NOTICEABLE {
+                continue;
+            }
+
+            // A time that has only kept up with the size must be far above the reference's.
+            let lead = if target.ran_out || work > linear { LEAST_RISE } else { SLOW_RATIO / 2.0 };
+            let limit = if self.is_patient() { LONGEST_REFERENCE } else { target.seconds / lead };
+            let reference = self.timer.time(Role::Reference, self.at(size), limit)?;
+
+            let look = Look { size, bytes, target, reference, stacks: None };
+            return if look.reference.solved { self.finish(look) } else { Ok(None) };
         }
+    }
 
-        let sized = SizedScript { template, size };
-        let short = first.target.seconds + FIRST_WORK;
-        let limit = last.as_ref().map_or(short, |it| it.next_limit(bytes).max(SLOW_SECONDS));
-        let mut target = timer.time(Role::Target, sized, limit)?;
-        work = target.seconds - first.target.seconds;
-        if !(target.solved || target.ran_out) {
-            return Ok(last);
-        } else if work < NOTICEABLE {
-            continue;
-        }
-
-        let is_patient = patience == Patience::WhileReferenceIsQuick;
-        let limit = if is_patient { f64::INFINITY } else { target.seconds / LEAST_RISE };
-        let limit = limit.min(LONGEST_REFERENCE);
-        let reference = timer.time(Role::Reference, sized, limit)?;
-        if last.is_none() && target.ran_out && reference.solved {
-            let slow = SLOW_SECONDS.max(LEAST_RISE * SLOW_RATIO * reference.seconds);
-            target = timer.time(Role::Target, sized, slow)?;
-        }
-
-        let look = Look { size, bytes, target, reference };
-        let keeps_up = last.as_ref().is_some_and(|it| !look.has_fallen_behind(it));
-        if !look.reference.solved || (keeps_up && (!is_patient || look.is_slow())) {
-            return Ok(last);
-        } else if look.is_slow() || look.target.ran_out {
+    /// Gives the target enough time to be slow, if it has run out of the first short limit.
+    fn finish(&self, look: Look) -> Result<Option<Look>> {
+        if look.target.solved {
             return Ok(Some(look));
         }
-        last = Some(look);
+
+        let limit = SUDDEN * slow_from(&look.reference);
+        let (target, stacks) = self.timer.sample(self.at(look.size), limit)?;
+        let is_usable = target.solved || target.ran_out;
+        Ok(is_usable.then_some(Look { target, stacks: Some(stacks), ..look }))
+    }
+
+    /// Doubles the size while the target falls behind.
+    fn follow(&self, mut last: Look) -> Result<Look> {
+        let mut has_trend = false;
+
+        while last.target.solved {
+            let size = 2 * last.size;
+            let Some(bytes) = self.count_bytes(size) else { break };
+
+            let longest = if self.is_patient() { 2.0 } else { 1.0 } * LONGEST_REFERENCE;
+            let reference = self.timer.time(Role::Reference, self.at(size), longest)?;
+            if !reference.solved {
+                break;
+            }
+
+            let behind = last.behind_from(bytes, &reference);
+            let limit = behind.max(slow_from(&reference));
+            let (target, stacks) = if has_trend {
+                let (target, stacks) = self.timer.sample(self.at(size), limit)?;
+                (target, Some(stacks))
+            } else {
+                (self.timer.time(Role::Target, self.at(size), limit)?, None)
+            };
+
+            has_trend = target.ran_out || (target.solved && target.seconds >= behind);
+            if !(has_trend || (self.is_patient() && target.solved)) {
+                break;
+            }
+            last = Look { size, bytes, target, reference, stacks };
+        }
+        Ok(last)
+    }
+
+    fn name_function(&self, look: Look) -> Result<Slow> {
+        let Look { size, target, reference, stacks, .. } = look;
+        let mut growing = Growing {
+            template: self.template.clone(),
+            size,
+            reference_seconds: reference.seconds,
+            ..Growing::default()
+        };
+
+        let stacks = match stacks {
+            Some(stacks) => stacks,
+            None => self.timer.sample(self.at(size), growing.sample_limit())?.1,
+        };
+        growing.function = Function::of(&stacks);
+        Ok(Slow { growing, target, reference })
     }
 }

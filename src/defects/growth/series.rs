@@ -166,6 +166,8 @@ impl Measuring<'_> {
             let Some(last) = self.points.last() else { return Ok(false) };
             if last.target.ran_out {
                 return Ok(true);
+            } else if self.is_hopeless() {
+                return Ok(false);
             }
 
             let work = beyond_start(last, &self.points, |it| &it.target);
@@ -178,6 +180,25 @@ impl Measuring<'_> {
             let Some(next) = next.filter(|&it| it as usize <= MOST_BYTES) else { return Ok(false) };
             size = next;
         }
+    }
+
+    /// Whether the last two sizes show that the reference will reach its limit before the target is
+    /// slow. Such sizes are the dearest, and a search has other templates.
+    fn is_hopeless(&self) -> bool {
+        let [.., before, last] = &self.points[..] else { return false };
+        let longest = self.demand.reference_limit();
+        if self.demand.0.is_users() || last.reference.seconds < longest / 4.0 {
+            return false;
+        }
+
+        let of_reference = libm::log(last.reference.seconds / before.reference.seconds);
+        if of_reference <= 0.0 {
+            return false;
+        }
+
+        let degree = libm::log(last.target.seconds / before.target.seconds) / of_reference;
+        let reached = last.target.seconds * libm::pow(longest / last.reference.seconds, degree);
+        reached < MARGIN * self.demand.limit(longest)
     }
 
     /// Halves the widest gap between two times, until enough sizes are measurable.

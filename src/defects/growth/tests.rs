@@ -202,6 +202,27 @@ fn a_long_fixed_part_of_the_script_makes_no_linear_time_a_defect() {
 }
 
 #[test]
+fn a_search_gives_up_early_on_a_template_that_grows_for_both_solvers() {
+    struct Counting(RefCell<f64>);
+
+    impl Timer for Counting {
+        fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
+            let run = Formulas([|n| 7.0 * quadratic(n), quadratic]).time(role, sized, limit)?;
+            *self.0.borrow_mut() += run.seconds;
+            Ok(run)
+        }
+
+        fn sample(&self, _: SizedScript<'_>, _: f64) -> Result<(Measured, Stacks)> {
+            unreachable!("a series takes no sample")
+        }
+    }
+
+    let timer = Counting(RefCell::default());
+    assert!(Series::measure(&template(), DEMAND, &timer).expect("no error").is_err());
+    assert!(timer.0.take() < 3.5);
+}
+
+#[test]
 fn a_reduction_keeps_what_makes_the_reference_quick() {
     /// The reference needs `or` to be quick.
     struct Disjunctive;
