@@ -86,10 +86,12 @@ fn no_subcommand_writes_a_marked_word_for_others() {
     has(&hunt(&folder, "str.in_re"), &["(declare-sort a 0)", "\nfragile instance.smt2"]);
 
     let file = "zqx/in/slow.smt2";
+    let seed = "(declare-const zqxText String)(assert (distinct zqxText \"zqx\"))(check-sat)";
+    folder.write("zqx/zqx-seeds/zqx.smt2", seed);
     let search = "--variant no-coverage --pop 2 --generations 0 --no-hunt --seed 1";
     let others = [
         format!("triage {file} {pair} --budget 1s --out zqx/stopped"),
-        format!("fuzz --seeds {file} {pair} {search} --no-triage --out zqx/run"),
+        format!("fuzz --seeds zqx/zqx-seeds {pair} {search} --no-triage --out zqx/run"),
         "status zqx/run".to_owned(),
         "report zqx/run --out zqx/report".to_owned(),
         format!("explain {file} {pair} --budget 3s --out zqx/explained"),

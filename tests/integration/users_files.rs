@@ -21,7 +21,7 @@ fn every_reader_takes_compression_and_utf_16_with_its_mark_only() {
         ("(define-fun p ((x Int)) Bool (> x 1))\n", 2, "reduce a.smt2 --keep crash --known file"),
         ("seed = 1\nlimit = \"soon\"\n", 2, "fuzz --config file --out r"),
         ("title = \"t\"\nnosuch = 1\n", 2, "experiment run ./file"),
-        ("[[solver]]\nlike = \"nosuch\"\n", 3, "solvers --profiles file"),
+        ("[[solver]]\nlike = \"nosuch\"\n", 2, "solvers --profiles file"),
     ] {
         folder.write("file", text);
         let clean = folder.ends(code, command);
@@ -35,7 +35,7 @@ fn every_reader_takes_compression_and_utf_16_with_its_mark_only() {
 
         folder.write("file", &as_windows_saves(text)[2..]);
         let refused = folder.command(command).output().expect("the program starts");
-        assert!(matches!(refused.status.code(), Some(2 | 3)), "{command}");
+        assert_eq!(refused.status.code(), Some(2), "{command}");
         has(
             &String::from_utf8_lossy(&refused.stderr),
             &["file:1:2: found a zero byte", "as UTF-8"],

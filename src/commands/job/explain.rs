@@ -242,11 +242,13 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let meter = Meter::default();
     let gives_up =
         matches!(run.answer, Answer::Unknown(_)) && run.cpu_seconds < limit.as_secs_f64();
-    let location = if gives_up {
-        Location::of_giving_up(&script, &target, &meter, interrupt)?
+    let mut location = if gives_up {
+        Location::of_giving_up(&target)
     } else {
         Location::of(&script, &target, reference.solver(), &sampler, limit, &meter, interrupt)?
     };
+    location.add_counters(&script, &target, &meter, interrupt)?;
+
     let contrast =
         |fast| Contrast::of([&script, fast], &location, (&target, &sampler), limit, interrupt);
     let against = relative.as_ref().map(contrast).transpose()?;

@@ -48,7 +48,7 @@ pub(crate) struct Location {
 }
 
 impl Location {
-    /// Samples the target for `limit` of CPU time, and reads its counters.
+    /// Samples the target for `limit` of CPU time.
     pub(crate) fn of(
         script: &Script,
         target: &Solver,
@@ -67,34 +67,41 @@ impl Location {
         let beside = is_other_version.then(|| sample(reference)).transpose()?.and_then(Result::ok);
 
         let stacks = sample(target)?;
-        let counters = Counters::measure(target, script, meter, interrupt)?;
         Ok(Location {
             reference: beside.map(|stacks| (reference.label(), stacks)),
-            ..Location::new(target, stacks, counters)
+            ..Location::new(target, stacks)
         })
     }
 
-    /// Only reads the counters. The stacks of a target that gives up show its start, and no loop.
-    pub(crate) fn of_giving_up(
-        script: &Script,
-        target: &Solver,
-        meter: &Meter,
-        interrupt: &Interrupt,
-    ) -> Result<Self, OracleError> {
-        let counters = Counters::measure(target, script, meter, interrupt)?;
-        Ok(Location::new(target, Err("it gives up instead of looping".to_owned()), counters))
+    /// The stacks of a target that gives up show its start, and no loop.
+    pub(crate) fn of_giving_up(target: &Solver) -> Self {
+        Location::new(target, Err("it gives up instead of looping".to_owned()))
     }
 
-    fn new(target: &Solver, stacks: Result<Stacks, String>, counters: Counters) -> Self {
+    fn new(target: &Solver, stacks: Result<Stacks, String>) -> Self {
         Location {
             target: target.label(),
             stacks,
             reference: None,
-            counters: counters.growing,
-            ignored_limit: counters.ignored_limit,
+            counters: Vec::new(),
+            ignored_limit: None,
             rewrites: Vec::new(),
             growing: None,
         }
+    }
+
+    /// Runs the target under its own time limits, to see which counters grow.
+    pub(crate) fn add_counters(
+        &mut self,
+        script: &Script,
+        target: &Solver,
+        meter: &Meter,
+        interrupt: &Interrupt,
+    ) -> Result<(), OracleError> {
+        let counters = Counters::measure(target, script, meter, interrupt)?;
+        self.counters = counters.growing;
+        self.ignored_limit = counters.ignored_limit;
+        Ok(())
     }
 
     pub(crate) fn function(&self) -> Option<&str> {

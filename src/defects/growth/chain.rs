@@ -195,8 +195,12 @@ impl Profiles<'_> {
         libm::pow(self.linear, degree)
     }
 
+    /// The sizes of an exponential are close, so one call must also have a part of all the growth.
     fn grows(&self, calls: [Calls; 2]) -> bool {
-        growth_of_one(calls) >= Some(self.factor_of(LEAST_DEGREE))
+        let of_all = calls[1].cost as f64 / calls[0].cost as f64;
+        let least = self.factor_of(LEAST_DEGREE).max(libm::pow(of_all, LEAST_DEGREE / 2.0));
+
+        growth_of_one(calls) >= Some(least)
     }
 
     fn is_superlinear(&self, [small, large]: [Calls; 2]) -> bool {
@@ -215,7 +219,7 @@ fn is_named(function: &str) -> bool {
     !function.starts_with("0x") && !function.starts_with("(below")
 }
 
-/// The path from its pass or theory on, without containers. If that is too long, its beginning, its
+/// The path from its pass, theory or parser on, without containers. If that is too long, its beginning, its
 /// end and the `needed` functions stay.
 fn shorten(mut path: Vec<Step>, needed: [&str; 3]) -> Vec<Step> {
     let last = path.last().map(|it| it.function.clone());
@@ -231,8 +235,9 @@ fn shorten(mut path: Vec<Step>, needed: [&str; 3]) -> Vec<Step> {
         .find(|(_, it)| theory_of(&it.function).is_some());
     let start = theory.map(|(position, _)| position).or(pass);
 
+    let parser = path.iter().rposition(|it| it.function.contains("parser::parse_"));
     let first_needed = path.iter().position(is_needed).unwrap_or(0);
-    path.drain(..start.unwrap_or(0).min(first_needed));
+    path.drain(..start.or(parser).unwrap_or(0).min(first_needed));
 
     let kept = usize::from(start.is_some());
     while path.len() > MOST_STEPS

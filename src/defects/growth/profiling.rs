@@ -16,10 +16,10 @@ use msf_smt::template::Template;
 
 /// The larger size is the first with so many instructions, which take about so many seconds beyond
 /// the solver's start.
-const LEAST_COST: u64 = 200_000_000;
-const SECONDS_OF_LEAST_COST: f64 = 0.025;
+const LEAST_COST: u64 = 100_000_000;
+const SECONDS_OF_LEAST_COST: f64 = 0.02;
 /// If that size does not show the loop, larger ones follow up to so many instructions.
-const MOST_COST: u64 = 1_000_000_000;
+const MOST_COST: u64 = 500_000_000;
 /// The start of an unoptimised build alone can have the least cost.
 const MOST_DESCENTS: usize = 3;
 const MOST_ASCENTS: usize = 8;
@@ -63,13 +63,22 @@ impl Profiling<'_> {
         let slowest = slowest.or_else(|| points.iter().position(|it| it.target.ran_out));
         let Some([.., smaller, larger]) = slowest.map(|it| &points[..=it]) else { return Ok(None) };
 
-        let slow = self.sample(larger)?;
+        // An exponential often multiplies the input of all later passes, so the first one counts.
+        // A far larger size never gets beyond it.
+        let is_exponential = matches!(self.series.law, Law::Exponential { .. });
+        let slow = if is_exponential {
+            self.timer.sample(self.at(2 * larger.size), 3.0 * SHORTEST_SAMPLE)?.1
+        } else {
+            self.sample(larger)?
+        };
+
         let why = match self.count(larger.size, &slow)? {
             Ok(chain) => return Ok(Some(chain)),
             Err(why) => why,
         };
 
-        let profiles = [&self.sample(smaller)?, &slow].map(Profile::of_samples);
+        let whole = if is_exponential { self.sample(larger)? } else { slow.clone() };
+        let profiles = [&self.sample(smaller)?, &whole].map(Profile::of_samples);
         let chain = self.compare([smaller.size, larger.size], profiles.each_ref(), &slow);
         Ok(chain.map(|it| Chain { not_counted: Some(why), ..it }))
     }

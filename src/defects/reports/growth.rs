@@ -139,7 +139,7 @@ impl GrowthReport {
             .right("bytes", |it| it.bytes)
             .right(&plain_cell(target), |it| describe_run(&it.target));
         if self.needs_memory() {
-            times = times.right("its memory", |it| format!("{} MB", it.target.megabytes));
+            times = times.right("its memory", |it| describe_memory(&it.target));
         }
         let times = times
             .right(&plain_cell(reference), |it| describe_run(&it.reference))
@@ -162,6 +162,11 @@ fn find_new_commands(example: &str, smaller: &str) -> String {
         new.partition(|it| it.starts_with("(declare-fun") || it.starts_with("(declare-const"));
 
     if others.is_empty() { declarations } else { others }.join(" ")
+}
+
+/// A short run may end before its memory is read.
+fn describe_memory(run: &Measured) -> String {
+    if run.seconds < 0.05 { String::new() } else { format!("{} MB", run.megabytes) }
 }
 
 fn describe_run(run: &Measured) -> String {

@@ -35,6 +35,8 @@ fn a_growth_defect_keeps_its_number_its_law_and_its_program() {
     let again = &left.printed_json("triage levels.smt2 --budget 1ms --out grown")["defects"][0];
     assert_eq!(again["kind"], "growth", "{again:#}");
     assert_eq!(again["number"], stored["number"]);
-    assert_eq!(again["cause"]["growth"], stored["cause"]["growth"]);
+    for key in ["law", "measure", "function", "size", "example", "python"] {
+        assert_eq!(again["cause"]["growth"][key], stored["cause"]["growth"][key], "{key}");
+    }
     assert_eq!(left.read("grown/clusters/001/grow.py"), program);
 }

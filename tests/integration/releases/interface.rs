@@ -13,9 +13,12 @@ use super::{LAST_RELEASE, Left, files, fixtures};
 /// One line for each thing that a program can depend on.
 type Interface = BTreeSet<String>;
 
-/// What the last release had and this version has not: the ends of such lines, each with the words
-/// by which the changelog gives its upgrade step.
-const REMOVED: [(&str, &str); 10] = [
+/// What the last release had and this version has not: files and keys with all that is in them, each
+/// with the words by which the changelog gives its upgrade step.
+const REMOVED: [(&str, &str); 13] = [
+    ("explain.json .growth", "`explain --json` has no `growth`"),
+    ("explained/growth.csv", "`growth.csv`"),
+    ("explained/growth.svg", "`growth.svg`"),
     ("/screening.toml", "`screening.toml`"),
     ("summary.json .confirmed", "`confirmed`"),
     ("fuzz-paper.json .confirmed", "`confirmed`"),
@@ -182,6 +185,10 @@ fn keys(path: &str, value: &Value, lines: &mut Interface) {
     }
 }
 
+fn is_within(line: &str, name: &str) -> bool {
+    line.split_once(name).is_some_and(|(_, rest)| rest.is_empty() || rest.starts_with(['.', ' ']))
+}
+
 /// What the last release has that `today` lacks, of the lines that begin with one of `kinds`.
 fn lost(today: &Interface, kinds: &[&str]) -> Vec<String> {
     let recorded = interface(Left::by(LAST_RELEASE).folder.path());
@@ -189,7 +196,7 @@ fn lost(today: &Interface, kinds: &[&str]) -> Vec<String> {
         .difference(today)
         .filter(|line| kinds.iter().any(|kind| line.starts_with(kind)))
         .filter(|line| !line.starts_with(CORPUS_KEY))
-        .filter(|line| !REMOVED.iter().any(|(end, _)| line.ends_with(end)))
+        .filter(|line| !REMOVED.iter().any(|(name, _)| is_within(line, name)))
         .cloned()
         .collect()
 }

@@ -73,11 +73,12 @@ impl Analysis<'_> {
         let baseline = self.measure_baseline(script, self.solvers.any_reference())?;
         let Some(mut baseline) = baseline else { return Ok(Vec::new()) };
         baseline.trial_limit = baseline.trial_limit.max(self.thresholds.short_limit());
-        let robustness = match diagnosis {
-            Some(diagnosis) => diagnosis.robustness,
-            None => self.measure_robustness(&baseline)?,
+        let is_luck = match diagnosis {
+            Some(diagnosis) => diagnosis.robustness == Robustness::Luck,
+            None if signature.growing.as_ref().is_some_and(|it| it.has_law()) => false,
+            None => self.measure_robustness(&baseline)? == Robustness::Luck,
         };
-        if robustness == Robustness::Luck {
+        if is_luck {
             return Ok(Vec::new());
         }
 

@@ -19,12 +19,13 @@ impl Session {
         let target = self.target.solver();
 
         let mut location = if entry.symptom().ends_early() {
-            Location::of_giving_up(script, target, meter, interrupt)?
+            Location::of_giving_up(target)
         } else {
             let reference = self.references.first().unwrap_or(target);
             let limit = self.thresholds(work).short_limit().max(SAMPLED);
             Location::of(script, target, reference, &self.sampler, limit, meter, interrupt)?
         };
+        location.add_counters(script, target, meter, interrupt)?;
 
         if let Some(signature) = entry.signature().filter(|it| !it.rewrites.is_empty()) {
             location.rewrites =

@@ -196,8 +196,7 @@ impl Session {
         let mut comparison = None;
         if let Verdict::Confirmed(confirmed) = &verdict {
             report = self.evidence(&example, confirmed);
-            // A law over several sizes is no luck, but other times may be.
-            if growing.series.iter().any(|it| !it.law.is_fitted()) {
+            if growing.series.is_some() && !growing.has_law() {
                 comparison = self.compare(&script, confirmed, work)?;
             }
         }
