@@ -221,6 +221,14 @@ impl Location {
         }
         write!(out, "{table}")?;
 
+        let path = stacks.hot_path();
+        let is_beside =
+            |name: &str| self.function() != Some(name) && path.iter().all(|it| it.0 != name);
+        if let Some(other) = stacks.hottest_of_a_theory(is_beside) {
+            let share = 100.0 * stacks.share(other);
+            writeln!(out, "\nBeside that path, {} has {share:.0} % of the samples.", code(other))?;
+        }
+
         if has_graph {
             writeln!(out, "\nThe [flame graph]({FLAME_GRAPH}) has all stacks.")
         } else {

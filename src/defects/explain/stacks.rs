@@ -147,7 +147,8 @@ impl Stacks {
             .rfind(|(_, share)| *share >= LOOPING)
             .or(specific().next())
             .map(|(name, _)| *name);
-        on_path.or_else(|| self.hottest_of_a_theory()).or(path.last().map(|(name, _)| *name))
+        let of_theory = || self.hottest_of_a_theory(|_| true);
+        on_path.or_else(of_theory).or(path.last().map(|(name, _)| *name))
     }
 
     fn is_recursive(&self, function: &str) -> bool {
@@ -156,10 +157,11 @@ impl Stacks {
 
     /// The search loop calls a theory in many places, so the theory may be hot and yet not on the
     /// hot path.
-    fn hottest_of_a_theory(&self) -> Option<&str> {
+    pub(crate) fn hottest_of_a_theory(&self, is_wanted: impl Fn(&str) -> bool) -> Option<&str> {
         let of_theories =
             self.functions.iter().filter(|name| theory_of(name).is_some() && !is_generic(name));
         let hot = of_theories
+            .filter(|name| is_wanted(name))
             .map(|name| (name.as_str(), self.share(name)))
             .filter(|(_, share)| *share >= HOT);
         hot.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(name, _)| name)

@@ -23,8 +23,9 @@ const MOST_COST: u64 = 500_000_000;
 /// The start of an unoptimised build alone can have the least cost.
 const MOST_DESCENTS: usize = 3;
 const MOST_ASCENTS: usize = 8;
-/// A shorter run gives too few samples.
+/// A shorter run gives too few samples, and a longer one no better ones.
 const SHORTEST_SAMPLE: f64 = 0.1;
+const LONGEST_SAMPLE: f64 = 1.0;
 
 impl Growing {
     /// Finds the chain of a timed template. A hard problem has no loop to fix, so it gets none.
@@ -59,7 +60,9 @@ impl Profiling<'_> {
         // The whole run counts, because the beginning of a large script is all parsing.
         let points = &self.series.points;
         let is_slow = |it: &Point| it.target.solved && it.target.seconds >= SHORTEST_SAMPLE;
-        let slowest = points.iter().rposition(is_slow).filter(|_| !self.jumps());
+        let fitting =
+            points.iter().rposition(|it| is_slow(it) && it.target.seconds <= LONGEST_SAMPLE);
+        let slowest = fitting.or(points.iter().position(is_slow)).filter(|_| !self.jumps());
         let slowest = slowest.or_else(|| points.iter().position(|it| it.target.ran_out));
         let Some([.., smaller, larger]) = slowest.map(|it| &points[..=it]) else { return Ok(None) };
 

@@ -6,6 +6,8 @@ use msf_support::number::grouped;
 
 /// A longer name loses the arguments of its templates.
 const LONGEST_NAME: usize = 100;
+/// The functions that run one command after the other, and are not at fault for that.
+const COMMAND_LOOPS: [&str; 2] = ["smt2::parser::operator()", "main"];
 
 pub(super) fn markdown(chain: &Chain) -> String {
     let [small, large] = chain.sizes;
@@ -42,6 +44,8 @@ pub(super) fn markdown(chain: &Chain) -> String {
 fn describe_loop(Chain { function, repeater, .. }: &Chain) -> String {
     let finding = if function == repeater {
         format!("One call of {} grows faster than the script", code(function))
+    } else if COMMAND_LOOPS.contains(&repeater.as_str()) {
+        format!("The script's commands repeat {}, whose cost per call grows", code(function))
     } else {
         format!("{} repeats {}, whose cost per call grows", code(repeater), code(function))
     };

@@ -184,6 +184,13 @@ impl Plan {
         Plan { probable, ..self }
     }
 
+    /// Each report is completed before the next reduction begins, for a search whose queue of new
+    /// causes never ends.
+    pub(crate) fn explaining_first(mut self) -> Self {
+        self.steps.sort_by_key(|it| !matches!(it, Step::Confirm | Step::Locate | Step::Explain));
+        self
+    }
+
     /// Only the steps that give a candidate a probable cause, or lead to a new defect.
     pub(crate) fn only_urgent(mut self) -> Self {
         self.steps.retain(|&step| step.makes_defect() || step == Step::Attribute);

@@ -16,6 +16,8 @@ const FOLDER_INTERVAL: Duration = Duration::from_secs(2);
 /// The search gives up its last job only while the examination has taken at most so many times its
 /// own time. Only the steps that lead to new defects ever want that much.
 const TURN_FACTOR: f64 = 3.0;
+/// Templates show new functions faster than any share could examine them, and a rare one needs many.
+const TURN_FACTOR_OF_TEMPLATES: f64 = 1.7;
 
 impl From<store::Error> for FuzzRunError {
     fn from(error: store::Error) -> Self {
@@ -109,7 +111,10 @@ impl<'a> FuzzRun<'a> {
     }
 
     fn has_searched_enough(&self) -> bool {
-        self.store.seconds() + self.checks.seconds <= TURN_FACTOR * self.searched_seconds()
+        let has_only_templates = self.setup.config.searches_only_templates();
+        let factor = if has_only_templates { TURN_FACTOR_OF_TEMPLATES } else { TURN_FACTOR };
+
+        self.store.seconds() + self.checks.seconds <= factor * self.searched_seconds()
     }
 
     /// A run's first result does not wait for its turn.
@@ -147,7 +152,8 @@ impl<'a> FuzzRun<'a> {
             generation: is_searching.then(|| self.state.next_generation()),
         };
         let is_wanted = confirms || (learns && is_searching);
-        (has_time && is_wanted).then(|| Plan::of_search(store, searched))
+        let plan = (has_time && is_wanted).then(|| Plan::of_search(store, searched))?;
+        Some(if config.searches_only_templates() { plan.explaining_first() } else { plan })
     }
 
     fn begin_steps(
