@@ -255,6 +255,7 @@ fn with_setup<T>(
         grammar: generator.as_ref(),
         dialect: DIALECT,
         seeds: &options.seeds,
+        is_generated: config.seeds.is_none(),
         lines,
         code: None,
         breakpoints: None,

@@ -134,6 +134,18 @@ fn hunt(folder: &Folder, word: &str) -> String {
 }
 
 #[test]
+fn a_night_knows_that_an_earlier_one_had_seeds() {
+    let folder = Folder::new("(declare-const zqx Int)(assert (> zqx 0))(check-sat)", &["z3@5.4.2"]);
+    let fuzz = "fuzz --target z3@5.4.2 --reference z3@5.4.2 --evaluations 1 --no-hunt";
+
+    folder.run(&format!("{fuzz} --generator all --seeds a.smt2 --out first"));
+    for (known, out) in [("first", "second"), ("second", "third")] {
+        folder.run(&format!("{fuzz} --generator all --known {known} --out {out}"));
+        has(&folder.read(&format!("{out}/earlier.json")), &["\"had_seeds\": true"]);
+    }
+}
+
+#[test]
 fn a_finding_that_needs_the_users_words_has_no_script_and_says_so() {
     let page = hunt(&Folder::new("", &[]), "zqxText");
     assert!(page.contains("The script is left out") && !page.contains("```"), "{page}");

@@ -196,7 +196,8 @@ impl Compared {
     /// A function that takes absolute paths out of a text for others. Queries of the same name
     /// keep the folders in which their paths differ.
     pub(crate) fn make_path_remover(&self) -> impl Fn(&str) -> String {
-        let names = self.queries.iter().map(|row| Path::new(&row.name));
+        let left_out = self.left_out.iter().map(|it| &it.name);
+        let names = self.queries.iter().map(|row| &row.name).chain(left_out).map(Path::new);
         let paths: Vec<&Path> = names.filter(|it| it.is_absolute()).collect();
         let common = paths
             .first()

@@ -85,7 +85,7 @@ impl FuzzRun<'_> {
             text,
             search,
             origin: if bred.operator == PROBE { Origin::Probe } else { Origin::Input },
-            is_generated: config.seeds.is_none(),
+            is_generated: self.setup.is_generated,
             clues: Some(self.find_clues(known, samples)),
         };
         Ok(self.folders.add(&mut self.store, candidate)?)

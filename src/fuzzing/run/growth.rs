@@ -179,7 +179,7 @@ impl<'a> FuzzRun<'a> {
                 imported: None,
             },
             origin: Origin::Template,
-            is_generated: config.seeds.is_none(),
+            is_generated: self.setup.is_generated,
             clues: Some(Clues::default()),
         };
         self.has_news = true;

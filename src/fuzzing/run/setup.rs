@@ -117,6 +117,8 @@ pub(crate) struct Setup<'a> {
     pub(crate) dialect: Dialect,
     /// The user's seeds, by file name, normalised and admitted.
     pub(crate) seeds: &'a [(String, Script)],
+    /// Whether no script can have the user's words, from seeds of this run or of an earlier one.
+    pub(crate) is_generated: bool,
     /// Which line each slot of recorded counts is.
     pub(crate) lines: &'a LineTable,
     /// The target's machine code, if the run has block coverage.

@@ -23,10 +23,15 @@ impl Literals {
         let mut old = Vec::new();
         literal::read(source, Dialect::SmtLib26, &mut old);
 
+        // Short words together can be an address or a date. A piece of a template may end within
+        // an escape, whose digits are no such words.
+        let letters = old.iter().filter(|&&it| is_in_word(it)).filter_map(|&it| char::from_u32(it));
+        let has_meaning = !is_meaningless(&letters.collect::<String>()) && !old.contains(&0x5C);
+
         let mut new = Vec::with_capacity(old.len());
         for run in old.chunk_by(|&one, &other| is_in_word(one) && is_in_word(other)) {
             let word: String = run.iter().filter_map(|&it| char::from_u32(it)).collect();
-            if is_meaningless(&word) {
+            if is_meaningless(&word) && !(has_meaning && is_in_word(run[0])) {
                 new.extend_from_slice(run);
             } else {
                 new.extend(self.replace_word(word).bytes().map(u32::from));
@@ -45,15 +50,15 @@ impl Literals {
 
     fn replace_word(&mut self, word: String) -> &str {
         let alphabet = if word.bytes().all(|it| it.is_ascii_digit()) { DIGITS } else { LETTERS };
-        let length = word.chars().count().max(3);
+        let length = word.chars().count();
         let count = self.counts.entry((alphabet, length)).or_default();
 
-        // A meaningless word stays as it is, so it cannot stand for another one.
+        // A meaningless word stays as it is, so it stands for another one only if it must.
         self.replaced.entry(word).or_insert_with(|| {
             loop {
                 *count += 1;
                 let new = spell(*count, alphabet, length);
-                if !is_meaningless(&new) {
+                if length < 3 || !is_meaningless(&new) {
                     return new;
                 }
             }

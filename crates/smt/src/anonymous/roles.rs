@@ -9,7 +9,7 @@ use crate::smtlib::symbol::Symbol;
 const RESERVED: &str = "! _ -> @ as let forall exists lambda choice match case par is update model \
     declare-fun define-fun /0 true false Bool Int Real String RegLan RegEx Array BitVec \
     FloatingPoint Float16 Float32 Float64 Float128 RoundingMode FiniteField List nil head tail \
-    implies iff if bv ff fp oo epsilon root-obj +oo -oo +zero -zero NaN";
+    implies iff if bv ff fp oo epsilon root-obj +oo -oo +zero -zero NaN real.pi sep.emp tuple.unit";
 /// What comes before the dot in the operators of solvers, which get new ones in each release.
 const NAMESPACES: &str = "bag char ff fp int nullable re real rel sep seq set str table tuple";
 const ATTRIBUTES: &str = ":named :pattern :no-pattern :qid :skolemid :weight :lblpos :lblneg \
@@ -128,8 +128,9 @@ fn find_bound_names<'a>(words: &[&'a str]) -> FxHashSet<&'a str> {
         } else if has_namespace(word.trim_matches('|')) {
             let is_binding = before == "(" && open.iter().rev().nth(1).is_some_and(|it| it.1);
             let is_in_datatype = open.first().is_some_and(|it| it.0.contains("datatype"));
-            let is_label = before.starts_with(':');
-            if is_binding || is_in_datatype || is_label || is_declaring(before) {
+            // An unknown word of a solver is an operator, or has its sort beside it.
+            let is_operator = is_among("( as _", before);
+            if is_binding || is_in_datatype || !is_operator {
                 bound.insert(word.trim_matches('|'));
             }
         }

@@ -37,11 +37,20 @@ fn undeclared_names_go_and_operators_of_solvers_stay() {
 }
 
 #[test]
+fn an_argument_is_no_solvers_word_for_its_namespace_alone() {
+    assert_eq!(
+        rename("(assert (match x ((rel.mine (= rel.mine real.pi (as set.newest x))))))"),
+        "(assert (match a ((b (= b real.pi (as set.newest a))))))"
+    );
+}
+
+#[test]
 fn literals_keep_their_lengths_and_their_equal_words() {
     assert_eq!(
         rename(r#"(assert (= "Jane-4711" "Jane" "John" "abba" "Zo\u{eb}"))"#),
         r#"(assert (= "aabc-0012" "aabc" "aabd" "abba" "abc"))"#
     );
+    assert_eq!(rename(r#"(assert (= "jo@x.cc 10.0.22"))"#), r#"(assert (= "ab@b.ac 01.1.02"))"#);
 }
 
 #[test]

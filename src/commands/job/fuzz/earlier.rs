@@ -14,6 +14,7 @@ use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::{self, Scope};
 use crate::defects::store::{Entry, Session, Store};
+use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::read_corpus;
 use crate::fuzzing::record::format::{BlocksRow, Environment, Summary};
 use crate::fuzzing::record::read_summary;
@@ -40,6 +41,8 @@ pub(super) struct Earlier {
     pub(super) beside_fixed: Vec<Script>,
     /// Whether the run has begun with what they left unconfirmed.
     takes_over: bool,
+    /// Whether any of them had seeds. Their scripts and offspring then have the user's words.
+    had_seeds: bool,
     /// Which of their causes are known. With the confirmed ones only, nothing but a regression
     /// fails the job.
     pub(super) scope: Scope,
@@ -78,8 +81,14 @@ impl Earlier {
         Ok(read_json(&root.join(FILE))?.unwrap_or_default())
     }
 
+    /// Whether all scripts of the run in `root` stem from our generators.
+    pub(super) fn is_generated(root: &Path, config: &RunConfig) -> bool {
+        config.seeds.is_none() && Earlier::read(root).is_ok_and(|it| !it.had_seeds)
+    }
+
     pub(super) fn write(&self, run: &RunDirectory) -> anyhow::Result<()> {
-        if !self.defects.is_empty() || !self.findings.is_empty() || self.scope != Scope::default() {
+        let has_results = !self.defects.is_empty() || !self.findings.is_empty();
+        if has_results || self.had_seeds || self.scope != Scope::default() {
             run.write(FILE, &serde_json::to_vec_pretty(self)?)?;
         }
         for (file, _, defect) in self.regressed() {
@@ -118,6 +127,7 @@ impl Earlier {
         add_new(&mut self.settled, taken.settled);
 
         let (config, Environment { started_at, .. }) = recorded(path)?;
+        self.had_seeds |= taken.had_seeds || config.seeds.is_some();
         let summary = read_summary(path)?;
         self.runs.push(Run {
             root: path.to_owned(),

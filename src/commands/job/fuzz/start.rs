@@ -63,6 +63,7 @@ impl Asked<'_> {
 
 /// What a run of any kind works with.
 struct Ground<'a> {
+    root: &'a Path,
     config: &'a RunConfig,
     extensions: &'a Extensions,
     lines: &'a LineTable,
@@ -96,6 +97,7 @@ impl Ground<'_> {
             grammar: generators.grammar.as_ref(),
             dialect: config.dialect(),
             seeds: self.seeds,
+            is_generated: Earlier::is_generated(self.root, config),
             lines: self.lines,
             code: self.code,
             breakpoints,
@@ -182,7 +184,8 @@ pub(crate) fn begin(
     let checks = SuspectChecks::new(out, profiles, console);
     let checks = asked.hunts.then_some(&checks as &dyn CheckSuspects);
 
-    let ground = Ground { config, extensions, lines, code, seeds, jobs, interrupt, console };
+    let ground =
+        Ground { root: out, config, extensions, lines, code, seeds, jobs, interrupt, console };
     ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, checks), |setup| {
         let recorder =
             Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
@@ -264,7 +267,7 @@ pub(crate) fn resume(
     let checks = hunts.then_some(&checks as &dyn CheckSuspects);
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
 
-    let ground = Ground { config, extensions, lines, code, seeds, jobs, interrupt, console };
+    let ground = Ground { root, config, extensions, lines, code, seeds, jobs, interrupt, console };
     ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, checks), |setup| {
         let directory =
             migrations::upgrade_checkpoint(setup, directory).map_err(FuzzRunError::into_cause)?;
@@ -322,7 +325,7 @@ pub(crate) fn replay(
     let general = General::unasked(&config.generator, &fragment_of(&config)?);
     let (config, lines, seeds) = (&config, &lines, &seeds);
 
-    let ground = Ground { config, extensions, lines, code, seeds, jobs, interrupt, console };
+    let ground = Ground { root, config, extensions, lines, code, seeds, jobs, interrupt, console };
     ground.setup(general, None, Source::Replay(&log), |setup| {
         migrations::replay(
             setup,

@@ -9,6 +9,7 @@ use anyhow::Context;
 use parking_lot::Mutex;
 
 use super::afterwards::Share;
+use super::earlier::Earlier;
 use super::unchecked::{Unchecked, name_of, read_outcome};
 use crate::commands::console::Console;
 use crate::commands::job::hunt::{Keeping, Unwatched, Watch, hunted};
@@ -220,7 +221,7 @@ impl<'a> RunsHunt<'a> {
             seed: config.seed,
             before,
             helpers: self.helpers.clone(),
-            is_generated: config.seeds.is_none(),
+            is_generated: Earlier::is_generated(self.root, config),
             deadline,
         };
 
