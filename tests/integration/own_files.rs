@@ -25,11 +25,13 @@ fn assert_refused(output: &Output, words: &[&str]) {
 fn an_input_is_never_its_own_output() {
     let folder = Folder::new(SCRIPT, &[]);
     folder.write("tests/b.smt2", SCRIPT);
+    folder.write("outer.smt2", "(include \"a.smt2\")");
     fs::hard_link(folder.path("a.smt2"), folder.path("same.smt2")).expect("a link");
 
     for line in [
         "convert a.smt2 --dialect smtlib-2.6 -o a.smt2",
         "convert a.smt2 --dialect smtlib-2.6 -o same.smt2",
+        "convert outer.smt2 --dialect smtlib-2.6 -o a.smt2",
         "regress a.smt2 --target none --junit ./a.smt2",
         "regress tests --target none --junit tests/b.smt2",
         "reduce a.smt2 --keep result --known tests/b.smt2 -o tests/b.smt2",
@@ -41,6 +43,26 @@ fn an_input_is_never_its_own_output() {
     let piped = folder.command("convert - --dialect smtlib-2.6 -o a.smt2").stdin(input).output();
     assert_refused(&piped.expect("it starts"), &["is also an input"]);
     assert_eq!([folder.read("a.smt2"), folder.read("tests/b.smt2")], [SCRIPT; 2]);
+}
+
+#[test]
+fn a_result_for_standard_output_is_added_to_the_shells_log() {
+    let folder = Folder::new(SCRIPT, &[]);
+    folder.write("log", "earlier\n");
+
+    let log = File::options().append(true).open(folder.path("log")).expect("the log");
+    let reduced = folder.command(&format!("{REDUCE} -o /dev/stdout")).stdout(log).output();
+    assert!(reduced.expect("it starts").status.success());
+    has(&folder.read("log"), &["earlier\n(", "(check-sat)"]);
+}
+
+#[test]
+fn the_private_names_and_a_compressed_ending_are_no_place_for_a_script() {
+    let folder = Folder::new(SCRIPT, &[]);
+
+    has(&folder.ends(2, "convert --anonymise a.smt2 -o b --names ./b"), &["is taken"]);
+    has(&folder.read("b"), &["(check-sat)"]);
+    has(&folder.ends(2, "convert --anonymise a.smt2 -o b.xz"), &["read as compressed"]);
 }
 
 #[test]
@@ -97,8 +119,16 @@ fn a_triage_whose_store_is_cut_stops_and_says_what_is_lost() {
     let whole = fs::read_to_string(&store).expect("a store");
     let confirmation = whole.find("{\"judged\"").expect("a defect");
 
-    for (length, lost) in [(confirmation, "clusters/001"), (100, "no record left")] {
-        fs::write(&store, &whole[..length]).expect("a file");
+    // An older copy of a store has fewer scripts than the list.
+    let second_script = whole.match_indices("{\"found\"").nth(1).expect("a script").0;
+    let older = format!("{}\"saved\"\n", &whole[..second_script]);
+
+    for (left_over, lost) in [
+        (&whole[..confirmation], "clusters/001"),
+        (&older, "clusters/001"),
+        (&whole[..100], "no record left"),
+    ] {
+        fs::write(&store, left_over).expect("a file");
         assert_refused(&left.run("triage seeds -o triage"), &["defects.jsonl is damaged", lost]);
         assert!(left.path("triage/clusters/001/report.md").is_file());
     }

@@ -53,7 +53,8 @@ fn a_timeout_of_both_solvers_passes_unless_it_hides_a_later_query() {
     folder.write("hidden.smt2", format!("{HARD}(assert (> x 0))(check-sat)"));
     let compare = |inputs| format!("compare {inputs} {PAIR} --limit 0.3s --fail-on-regression");
 
-    folder.run(&compare("hard.smt2 idle.smt2"));
+    folder.run(&compare("a.smt2 hard.smt2 idle.smt2"));
+    assert_incomplete(&folder, &compare("hard.smt2"), "nothing was checked");
     assert_incomplete(&folder, &compare("a.smt2 hidden.smt2"), "1 script left unsettled");
 }
 

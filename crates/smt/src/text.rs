@@ -16,8 +16,8 @@ use std::path::Path;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::parser::{ParseError, ParseOptions, parse, parse_lenient};
 use crate::smtlib::script::Script;
-pub use compression::{MOST_BYTES, decompress, read_bytes, uncompressed_name};
-pub use includes::expand_includes;
+pub use compression::{MOST_BYTES, decompress, is_compressed, read_bytes, uncompressed_name};
+pub use includes::{expand_includes, list_included};
 
 /// What comments and literals look like.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,9 +2,11 @@
 
 use std::path::PathBuf;
 
+use anyhow::ensure;
 use clap::ArgMatches;
 
 use crate::commands::job::place::check_not_input;
+use msf_smt::text::is_compressed;
 
 /// The options that name a place for results. Every other path on a command line is read.
 const OUTPUTS: [&str; 2] = ["out", "junit"];
@@ -32,6 +34,15 @@ impl Paths {
     }
 
     pub(super) fn check(&self) -> anyhow::Result<()> {
-        self.outputs.iter().try_for_each(|(option, out)| check_not_input(option, out, &self.inputs))
+        for (option, out) in &self.outputs {
+            check_not_input(option, out, &self.inputs)?;
+            ensure!(
+                !is_compressed(out),
+                "--{option} {} would be read as compressed, but is not written so: choose another \
+                 ending",
+                out.display()
+            );
+        }
+        Ok(())
     }
 }

@@ -54,10 +54,7 @@ pub(crate) struct Args {
 /// Converts the file.
 pub(crate) fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     load_theories(&args.theory)?;
-    if let Some(names) = args.names.as_ref() {
-        let is_taken = names.exists() || args.out.as_ref() == Some(names);
-        ensure!(!is_taken, "{} is taken: choose a new file for --names", names.display());
-    }
+    check_names(args)?;
 
     let mut renaming = Renaming::default();
     for_each_script(&args.file, args.out.as_deref(), |file, out| {
@@ -65,12 +62,22 @@ pub(crate) fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     })?;
 
     if let Some(names) = &args.names {
+        // `--out` may have been another name of that file.
+        check_names(args)?;
         write_one(names, &renaming.table())?;
     }
     if renaming.has_changed_literals() {
         note::once("string literals were replaced, so check that the answers are still the same");
     }
     close_scripts(args.out.as_deref());
+    Ok(())
+}
+
+fn check_names(args: &Args) -> anyhow::Result<()> {
+    let Some(names) = &args.names else { return Ok(()) };
+
+    let is_taken = names.exists() || args.out.as_ref().is_some_and(|it| names.starts_with(it));
+    ensure!(!is_taken, "{} is taken: choose a new file outside --out for --names", names.display());
     Ok(())
 }
 

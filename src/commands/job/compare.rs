@@ -120,6 +120,9 @@ pub(crate) fn sum_up(compared: &Compared, has_new_regression: bool) -> Gate {
         "left unsettled by the budget"
     };
 
+    let is_solved =
+        |row: &Row| row.solving_seconds().is_some_and(|it| it.target.or(it.reference).is_some());
+
     let gaps = [
         describe_gap(compared.count(Verdict::Unsettled), unsettled),
         describe_gap(unreadable, "could not be read"),
@@ -127,7 +130,7 @@ pub(crate) fn sum_up(compared: &Compared, has_new_regression: bool) -> Gate {
     ];
     Gate {
         has_found: has_new_regression,
-        has_checked: compared.queries.iter().any(|it| it.regression || it.scored_runs().is_some()),
+        has_checked: compared.queries.iter().any(|it| it.regression || is_solved(it)),
         gaps: gaps.into_iter().flatten().collect(),
     }
 }

@@ -33,7 +33,7 @@ use msf_support::duration::{format_duration, parse_duration};
 use msf_support::failure::NotWritten;
 use msf_support::note;
 use msf_support::number::positive;
-use msf_support::storage::write_atomically;
+use msf_support::storage::{rendered, write_atomically};
 
 /// CPU time for which stacks are sampled, unless the limit is shorter.
 const SAMPLED: Duration = Duration::from_secs(1);
@@ -282,9 +282,11 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         explained.write(folder)?;
         let programs =
             growing.map(|it| template::make_programs(&it, solvers, args.limit, interrupt));
-        for (name, text) in programs.transpose()?.unwrap_or_default() {
-            write_atomically(&folder.join(name), text.as_bytes())?;
-        }
+        let programs = programs.transpose()?.into_iter().flatten();
+
+        // An earlier program may have had the user's words.
+        let files = programs.map(|(name, text)| (name.to_owned(), text)).collect();
+        rendered::write(folder, &files, &template::PROGRAMS, &|_| false)?;
     }
     Ok(explained)
 }

@@ -9,6 +9,7 @@ use anyhow::ensure;
 
 use super::destination::{Destination, OutputError};
 use crate::defects::results::{is_script, is_standard_input};
+use msf_smt::text::list_included;
 use msf_smt::text::log::find_origin;
 use msf_support::storage::file::is_unfinished;
 
@@ -25,13 +26,16 @@ pub(crate) fn is_within(path: &Path, folder: &Path) -> bool {
     there.is_some_and(|there| there.starts_with(folder))
 }
 
-/// Refuses a file for results that the command also reads: one of the `inputs`, or a script in one
-/// of them. `option` has named it.
+/// Refuses a file for results that the command also reads: one of the `inputs`, a script in one
+/// of them, or a file that one includes. `option` has named it.
 pub(crate) fn check_not_input(option: &str, out: &Path, inputs: &[PathBuf]) -> anyhow::Result<()> {
     for input in inputs.iter().filter(|_| out.is_file()) {
         let file =
             if is_standard_input(input) { Path::new("/dev/stdin") } else { find_origin(input).0 };
-        let is_read = is_same(out, file) || (is_script(out) && is_within(out, file));
+        let is_included =
+            || file.is_file() && list_included(file).iter().any(|it| is_same(out, it));
+        let is_read =
+            is_same(out, file) || (is_script(out) && is_within(out, file)) || is_included();
         ensure!(
             !is_read,
             "--{option} {} is also an input, and would replace it: choose another file",
@@ -51,7 +55,7 @@ pub(crate) fn check_folder(
 ) -> anyhow::Result<()> {
     let mut entries = fs::read_dir(out).into_iter().flatten().flatten();
     ensure!(
-        has_earlier || entries.all(|it| is_left(&it.file_name())),
+        has_earlier || !out.is_file() && entries.all(|it| is_left(&it.file_name())),
         "{} is not empty and does not hold {what}: choose a new folder for --out",
         out.display()
     );

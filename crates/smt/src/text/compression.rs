@@ -16,6 +16,11 @@ enum Compression {
     Zstd,
 }
 
+/// Whether a file of this name is decompressed when it is read.
+pub fn is_compressed(file: &Path) -> bool {
+    Compression::of(file).is_some()
+}
+
 impl Compression {
     fn of(file: &Path) -> Option<Self> {
         match file.extension()?.to_ascii_lowercase().to_str()? {

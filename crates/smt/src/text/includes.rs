@@ -3,7 +3,7 @@
 //! numbers of all lines.
 
 use std::fs::File;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::{MOST_BYTES, Syntax, decode, read_bytes};
 use crate::smtlib::dialect::Dialect;
@@ -20,17 +20,31 @@ const PAGE_BYTES: usize = 4096;
 /// The text of `file`, which messages call `name`, with what it includes. Z3 resolves all paths in
 /// its working folder, for which we take the folder of `file`.
 pub fn expand_includes(text: String, file: &Path, name: &str) -> Result<String, ParseError> {
-    let folder = file.parent().unwrap_or(Path::new(""));
-    Includes { folder, bytes: 0 }.expand(text, name, 0)
+    Includes::of(file).expand(text, name, 0)
+}
+
+/// The files that a script includes, as far as it can be read.
+pub fn list_included(file: &Path) -> Vec<PathBuf> {
+    let mut includes = Includes::of(file);
+    let bytes = File::open(file).and_then(|opened| read_bytes(file, opened)).unwrap_or_default();
+
+    // Whoever reads the script reports its errors.
+    _ = decode(&bytes, "", Syntax::SmtLib).and_then(|text| includes.expand(text, "", 0));
+    includes.paths
 }
 
 struct Includes<'a> {
     folder: &'a Path,
     /// Included so far.
     bytes: usize,
+    paths: Vec<PathBuf>,
 }
 
-impl Includes<'_> {
+impl<'a> Includes<'a> {
+    fn of(file: &'a Path) -> Self {
+        Includes { folder: file.parent().unwrap_or(Path::new("")), bytes: 0, paths: Vec::new() }
+    }
+
     fn expand(&mut self, text: String, name: &str, depth: usize) -> Result<String, ParseError> {
         if !text.contains("include") {
             return Ok(text);
@@ -84,6 +98,7 @@ impl Includes<'_> {
             .and_then(|opened| read_bytes(&path, opened))
             .map_err(|error| format!("{shown}: {error}"))?;
 
+        self.paths.push(path);
         self.bytes += bytes.len().max(PAGE_BYTES);
         if self.bytes as u64 > MOST_BYTES {
             return Err(format!("all includes together have over {} MiB", MOST_BYTES >> 20));

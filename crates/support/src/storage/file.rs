@@ -1,9 +1,10 @@
 //! Writing files so that neither a crash nor a full disk leaves half a file behind.
 
 use std::ffi::OsStr;
-use std::fs::{File, OpenOptions};
-use std::io::Write;
-use std::os::unix::fs::FileExt;
+use std::fs::{File, Metadata, OpenOptions};
+use std::io::{self, Write};
+use std::os::fd::AsFd;
+use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 
 use atomic_write_file::AtomicWriteFile;
@@ -23,7 +24,9 @@ pub fn write_atomically(path: &Path, content: &[u8]) -> Result<(), RecordError> 
 
 /// The same, for a caller with errors of its own.
 pub fn replace(path: &Path, content: &[u8]) -> std::io::Result<()> {
-    if is_special(path) {
+    if let Some(mut output) = find_standard_output(path) {
+        return output.write_all(content);
+    } else if is_special(path) {
         return std::fs::write(path, content);
     }
 
@@ -51,9 +54,23 @@ fn is_special(path: &Path) -> bool {
     path.symlink_metadata().is_ok_and(|it| !it.is_file())
 }
 
-/// Whether `path` leads to a device or pipe, where a second write does not replace the first.
+/// Our own output or error stream, if `path` is a link to it. Opening `/dev/stdout` again would
+/// empty a log that the shell appends to.
+fn find_standard_output(path: &Path) -> Option<File> {
+    let identify = |it: Metadata| (it.dev(), it.ino());
+    let named = identify(path.metadata().ok().filter(|_| path.is_symlink())?);
+
+    let copies =
+        [io::stdout().as_fd().try_clone_to_owned(), io::stderr().as_fd().try_clone_to_owned()];
+    let mut outputs = copies.into_iter().flatten().map(File::from);
+    outputs.find(|it| it.metadata().is_ok_and(|it| identify(it) == named))
+}
+
+/// Whether `path` leads to a device, a pipe or our own output, where a second write does not
+/// replace the first.
 pub fn is_stream(path: &Path) -> bool {
     path.metadata().is_ok_and(|it| !it.is_file() && !it.is_dir())
+        || find_standard_output(path).is_some()
 }
 
 /// Whether `name` is what a process left that was killed while it wrote the file `intended`:

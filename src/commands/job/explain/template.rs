@@ -14,6 +14,8 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 
+/// All that [`make_programs`] may make.
+pub(super) const PROGRAMS: [&str; 3] = [PROGRAM, PRIVATE_PROGRAM, PRIVATE_NAMES];
 /// CPU time that is kept for the chain of the reduced template.
 const PROFILING: Duration = Duration::from_secs(8);
 

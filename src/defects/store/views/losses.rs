@@ -72,9 +72,9 @@ impl Witnesses {
         self.folders.retain(|&it| is_unknown(it) && !filed.contains_key(&it) && is_ours(it));
         self.folders.sort_by_key(|&it| (matches!(it, Folder::Candidate(_)), it));
 
-        // A triage that is killed early leaves the list of an earlier one with other inputs.
+        // A triage that is killed early leaves the list of an earlier one with fewer inputs.
         let list = self.list.filter(|it| {
-            it.conditions == store.setting().conditions && it.scripts == store.count_scripts()
+            it.conditions == store.setting().conditions && it.scripts >= store.count_scripts()
         });
         let listed = list.into_iter().flat_map(|it| it.defects);
         let clusters = listed
