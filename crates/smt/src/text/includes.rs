@@ -29,7 +29,7 @@ pub fn list_included(file: &Path) -> Vec<PathBuf> {
     let bytes = File::open(file).and_then(|opened| read_bytes(file, opened)).unwrap_or_default();
 
     // Whoever reads the script reports its errors.
-    _ = decode(&bytes, "", Syntax::SmtLib).and_then(|text| includes.expand(text, "", 0));
+    drop(decode(&bytes, "", Syntax::SmtLib).and_then(|text| includes.expand(text, "", 0)));
     includes.paths
 }
 

@@ -160,6 +160,16 @@ impl<'a> Scope<'a> {
         {
             return self.set(name, Meaning::Constant(sort));
         }
+
+        // Each script of a log declares its names anew, and every use would search all copies.
+        let is_copy = |it: &Function| {
+            (&it.parameters, &it.result, it.constructor)
+                == (&function.parameters, &function.result, function.constructor)
+        };
+        if self.overloads(name).any(is_copy) {
+            return;
+        }
+
         function.previous = match previous {
             // A constant becomes a link of the chain, so that both can be found.
             Meaning::Constant(sort) => {
