@@ -324,8 +324,9 @@ fn a_reduction_that_ends_in_the_sat_search_keeps_the_recognised_template() {
         if has_or { 60 } else { 45 }
     });
 
-    let recognised = recognise(&script(1000), DEMAND, &timer).expect("no error").expect("growth");
-    let reduced = recognised.reduce_and_measure(DEMAND, &timer, &|| false).expect("no error");
+    let recognised =
+        recognise(&script(1000), USERS_DEMAND, &timer).expect("no error").expect("growth");
+    let reduced = recognised.reduce_and_measure(USERS_DEMAND, &timer, &|| false).expect("no error");
 
     assert_eq!(reduced, Ok(recognised));
 }

@@ -228,9 +228,10 @@ fn output_that_may_be_cut_is_read_only_where_that_does_no_harm() {
 fn only_the_console_and_the_verbs_print() {
     only_in(
         &["println!", "print!(", "io::stderr()", "io::stdout()"],
-        // Scripts that are made go to standard output if the user names no folder.
+        // Results go to standard output if the user names that, or no folder.
         &[
             "support/stderr.rs",
+            "support/storage/file.rs",
             "commands/console",
             "commands/cmd/",
             "commands/program.rs",
