@@ -150,7 +150,10 @@ impl Profiling<'_> {
         let points = &self.series.points;
         let start = points.iter().map(|it| it.target.seconds).fold(f64::INFINITY, f64::min);
         let share = |it: &Point| SECONDS_OF_LEAST_COST / (it.target.seconds - start);
-        let Some(point) = points.iter().find(|it| share(it) <= 1.0) else { return u32::MAX };
+
+        // A small size may have been slow by chance, so the search begins at the large ones.
+        let costly = points.iter().rev().take_while(|it| share(it) <= 1.0);
+        let Some(point) = costly.last() else { return u32::MAX };
 
         let size = f64::from(point.size);
         let estimate = match self.series.law {

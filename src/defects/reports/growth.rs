@@ -173,17 +173,24 @@ fn describe_run(run: &Measured) -> String {
     format!("{}{}", if run.ran_out { "> " } else { "" }, seconds(run.seconds))
 }
 
-/// One line that says how the target's time grows.
+/// One line that says how the target's time grows. Its times are those of the table's last row.
 pub(crate) fn title(confirmed: &Confirmed, growing: &Growing) -> String {
+    let confirming =
+        [confirmed.settings.confirm_limit.as_secs_f64(), confirmed.reference_seconds()];
+    let last = growing.series.as_ref().and_then(|it| it.points.last());
+    let [target, reference] = last
+        .filter(|it| it.size == growing.size && it.target.ran_out)
+        .map_or(confirming, |it| [it.target.seconds, it.reference.seconds]);
+
     format!(
         "{} takes {}: over {} at n = {}, where {} says {} in {}",
         confirmed.target,
         growing.describe(),
-        seconds(confirmed.settings.confirm_limit.as_secs_f64()),
+        seconds(target),
         growing.size,
         confirmed.reference,
         confirmed.answer.name(),
-        seconds(confirmed.reference_seconds())
+        seconds(reference)
     )
 }
 
