@@ -42,8 +42,9 @@ const SAMPLED: Duration = Duration::from_secs(1);
 const FIRST_RUNS: u32 = 3;
 /// The explanation as Markdown, in the folder of the results.
 pub(crate) const EXPLANATION: &str = "explanation.md";
-const NO_TEMPLATE: &str = "No law is known: within the budget, no repeated part of the script was \
-                           found on which only the target's time grows too fast.\n";
+const NO_TEMPLATE: &str = "No law is known. It needs a part that repeats with names and numbers \
+                           that follow a rule, on which only the target's time grows too fast, \
+                           and enough of the budget to time that.\n";
 
 // No doc comment: it would replace the description of the subcommand.
 #[derive(Clone, Debug, clap::Args)]

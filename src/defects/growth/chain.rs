@@ -85,13 +85,17 @@ impl Profiles<'_> {
     /// `None` if these sizes do not show what has made the `slow` run slow.
     pub(super) fn find_chain(&self, slow: &Stacks) -> Option<Chain> {
         let looping = self.find_loop(slow)?;
-        let mut path = self.find_path_to(looping);
+        let mut path = self.find_path_to(looping, slow);
 
         let own =
             || path.iter().rev().filter(|it| is_named(&it.function) && !is_container(&it.function));
         let function = own().next()?.function.clone();
         let outgrows = |it: &&Step| it.growth() >= Some(self.factor_of(1.0 + LEAST_DEGREE));
-        let repeater = own().find(outgrows).map_or(&function, |it| &it.function).clone();
+
+        // Linear work may hide the growth of the callers at these sizes.
+        let growth = |it: &&Step| it.growth().unwrap_or_default();
+        let steepest = || own().min_by(|a, b| growth(b).total_cmp(&growth(a)));
+        let repeater = own().find(outgrows).or_else(steepest)?.function.clone();
 
         path.extend(self.find_work(looping, &path));
         let steps = shorten(path, [looping, &function, &repeater]);
@@ -143,24 +147,33 @@ impl Profiles<'_> {
         (is_new && excess >= LEAST_WORK * self.blame(looping)).then(|| self.step(looping, name))
     }
 
-    /// Each function's caller is the one through which most of its excess comes.
-    fn find_path_to(&self, looping: &str) -> Vec<Step> {
+    fn find_path_to(&self, looping: &str, slow: &Stacks) -> Vec<Step> {
         let mut path: Vec<Step> = Vec::new();
         let mut name = looping;
 
-        while let Some(function) = self.profiles[1].functions.get(name) {
-            let excess = |it: &&String| self.excess(self.calls_from(it, name).map(|it| it.cost));
-            let callers =
-                function.callers.keys().filter(|it| path.iter().all(|step| step.function != **it));
-            let Some(caller) = callers.max_by(|a, b| excess(a).total_cmp(&excess(b))) else {
-                break;
-            };
-
+        while let Some(caller) = self.find_caller(name, &path, slow) {
             path.push(self.step(caller, name));
             name = caller;
         }
+
         path.reverse();
         path
+    }
+
+    /// The caller through which most of the excess comes. Several passes may run one loop at a small
+    /// size, so those count first that the `slow` run has reached.
+    fn find_caller(&self, name: &str, path: &[Step], slow: &Stacks) -> Option<&str> {
+        let excess = |caller: &str| self.excess(self.calls_from(caller, name).map(|it| it.cost));
+        let all = self.profiles[1].functions.get(name)?.callers.keys().map(String::as_str);
+        let callers = all.filter(|it| path.iter().all(|step| step.function != *it));
+        let least = LEAST_WORK * callers.clone().map(excess).fold(0.0, f64::max);
+
+        let is_reached = |caller: &str| {
+            let stacks = slow.named().filter(|(stack, _)| stack.contains(&caller));
+            excess(caller) >= least && stacks.map(|(_, share)| share).sum::<f64>() >= LEAST_SHARE
+        };
+        callers
+            .max_by(|a, b| is_reached(a).cmp(&is_reached(b)).then(excess(a).total_cmp(&excess(b))))
     }
 
     fn step(&self, caller: &str, name: &str) -> Step {
@@ -200,7 +213,9 @@ impl Profiles<'_> {
         let of_all = calls[1].cost as f64 / calls[0].cost as f64;
         let least = self.factor_of(LEAST_DEGREE).max(libm::pow(of_all, LEAST_DEGREE / 2.0));
 
-        growth_of_one(calls) >= Some(least)
+        // After a jump, the samples have functions that the smaller size has never reached.
+        let is_new = calls[0].cost == 0 && calls[1].cost > 0 && calls[1].count == 0;
+        is_new || growth_of_one(calls) >= Some(least)
     }
 
     fn is_superlinear(&self, [small, large]: [Calls; 2]) -> bool {

@@ -166,7 +166,14 @@ impl Profiling<'_> {
 
     fn compare(&self, sizes: [u32; 2], profiles: [&Profile; 2], slow: &Stacks) -> Option<Chain> {
         let [small, large] = sizes.map(|it| self.template.text(it).map_or(1, |it| it.len()) as f64);
-        let linear = (large / small).max(f64::from(sizes[1]) / f64::from(sizes[0]));
+
+        // The value of a numeral hardly adds bytes, so even a time that is linear in it is a defect.
+        let harmless = match self.series.law {
+            Law::Polynomial { degree } => (degree / 2.0).min(1.0),
+            _ => 1.0,
+        };
+        let ratio = f64::from(sizes[1]) / f64::from(sizes[0]);
+        let linear = (large / small).max(libm::pow(ratio, harmless));
         Profiles { sizes, profiles, linear }.find_chain(slow)
     }
 }

@@ -30,7 +30,7 @@ pub(super) fn markdown(chain: &Chain) -> String {
                 code(&chain.function)
             ),
             table
-                .right(&format!("ms at n = {small}"), |it| it.cost[0])
+                .right(&format!("samples at n = {small}"), |it| it.cost[0])
                 .right(&format!("at n = {large}"), |it| it.cost[1]),
         ),
     };
@@ -43,13 +43,16 @@ pub(super) fn markdown(chain: &Chain) -> String {
 
 fn describe_loop(Chain { function, repeater, .. }: &Chain) -> String {
     let finding = if function == repeater {
-        format!("One call of {} grows faster than the script", code(function))
+        format!("The loop is in {}, whose cost per call grows", code(function))
     } else if COMMAND_LOOPS.contains(&repeater.as_str()) {
         format!("The script's commands repeat {}, whose cost per call grows", code(function))
     } else {
         format!("{} repeats {}, whose cost per call grows", code(repeater), code(function))
     };
-    format!("{finding}, by callgrind's counts of instructions.")
+    format!(
+        "{finding}. A factor compares callgrind's instructions per call, with the callees, \
+         at the two sizes."
+    )
 }
 
 fn describe_calls(step: &Step, size: usize) -> String {
@@ -99,7 +102,7 @@ mod tests {
         };
 
         insta::assert_snapshot!(markdown(&chain), @r"
-        `all` repeats `walk`, whose cost per call grows, by callgrind's counts of instructions. Each function runs inside the one above it.
+        `all` repeats `walk`, whose cost per call grows. A factor compares callgrind's instructions per call, with the callees, at the two sizes. Each function runs inside the one above it.
 
         | function | calls at n = 64 | at n = 128 | cost of one call | place |
         | --- | ---: | ---: | ---: | --- |
@@ -109,6 +112,6 @@ mod tests {
         ");
 
         let sampled = markdown(&Chain { not_counted: Some("it is so".to_owned()), ..chain });
-        assert!(sampled.contains("because it is so.") && sampled.contains("| ms at n = 64 |"));
+        assert!(sampled.contains("because it is so.") && sampled.contains("| samples at n = 64 |"));
     }
 }

@@ -39,7 +39,7 @@ pub(super) fn find(
         let Some(found) = &best else { return Ok(()) };
 
         // The reduced template must be timed again, which takes about as long as the first time.
-        let timing = paying.spent() + PROFILING;
+        let timing = paying.spent() + PROFILING.min(budget / 3);
         let is_over = || paying.spent() + timing >= budget;
         let reduced = found.reduce_and_measure(demand, &timer, &is_over)?;
         best = reduced.ok().or(best.take());

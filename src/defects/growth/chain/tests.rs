@@ -110,3 +110,31 @@ fn samples_give_a_chain_without_calls() {
     let chain = both.find_chain(&runs[1]).expect("a chain");
     assert_eq!((&*chain.function, chain.steps[2].cost), ("one", [10, 40]));
 }
+
+#[test]
+fn the_loop_after_a_jump_is_new_and_not_its_dispatcher() {
+    let runs = [0, 700].map(|it| sample(&[("main;check", 10), ("main;check;a;b;hot", it)]));
+    let profiles = runs.each_ref().map(Profile::of_samples);
+
+    let both = Profiles { sizes: SIZES, profiles: profiles.each_ref(), linear: 2.0 };
+    assert_eq!(both.find_chain(&runs[1]).expect("a chain").function, "hot");
+}
+
+#[test]
+fn linear_work_beside_a_loop_does_not_change_its_repeater() {
+    let find_repeater = |parsing: u64| {
+        let paths = |n| vec![vec![("main", 1, 0), ("commands", 1, parsing * n), ("one", n, n)]];
+        find(paths, &[("main;commands;one", 50)]).expect("a chain").repeater
+    };
+
+    assert_eq!([0, 300].map(find_repeater), ["commands"; 2]);
+}
+
+#[test]
+fn the_chain_has_the_pass_that_the_slow_run_has_reached() {
+    let through = |pass, n, each| vec![("main", 1, 0), (pass, 1, 0), ("factor", 1, each * n * n)];
+    let paths = |n| vec![through("first", n, 2), through("later", n, 3)];
+
+    let chain = find(paths, &[("main;first;factor", 50)]).expect("a chain");
+    assert_eq!(name_steps(&chain), ["main", "first", "factor"]);
+}

@@ -143,7 +143,7 @@ impl Session {
             Err(why) => return Ok(Fact::Dismissed(Dismissal::Unfit(why))),
         };
 
-        // An unfinished reduction is continued later, and gets its chain then.
+        // A stopped reduction may wait long for its next turn, so it gets a chain too.
         let unfinished = match growing.add_chain(&timer) {
             Err(OracleError::Interrupted) => true,
             ended => ended.map(|()| was_stopped.get())?,
