@@ -120,15 +120,17 @@ fn a_triage_whose_store_is_cut_stops_and_says_what_is_lost() {
     let confirmation = whole.find("{\"judged\"").expect("a defect");
 
     // An older copy of a store has fewer scripts than the list.
-    let second_script = whole.match_indices("{\"found\"").nth(1).expect("a script").0;
-    let older = format!("{}\"saved\"\n", &whole[..second_script]);
+    let list = left.path("triage/triage.json");
+    let listed = fs::read_to_string(&list).expect("a list");
 
-    for (left_over, lost) in [
-        (&whole[..confirmation], "clusters/001"),
-        (&older, "clusters/001"),
-        (&whole[..100], "no record left"),
+    for (length, scripts, lost) in [
+        (confirmation, 1, "clusters/001"),
+        (confirmation, 2, "clusters/001"),
+        (100, 1, "no record left"),
     ] {
-        fs::write(&store, left_over).expect("a file");
+        let count = format!("\"instances\": {scripts}");
+        fs::write(&list, listed.replacen("\"instances\": 1", &count, 1)).expect("a file");
+        fs::write(&store, &whole[..length]).expect("a file");
         assert_refused(&left.run("triage seeds -o triage"), &["defects.jsonl is damaged", lost]);
         assert!(left.path("triage/clusters/001/report.md").is_file());
     }

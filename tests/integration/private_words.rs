@@ -107,7 +107,7 @@ fn no_subcommand_writes_a_marked_word_for_others() {
     for line in &others {
         folder.run(line);
     }
-    has(&assert_no_mark(&folder, "zqx", false), &["flamegraph.svg", "pareto.svg"]);
+    has(&assert_no_mark(&folder, "zqx", false), &["flamegraph.svg", "matrix.svg", "scatter.svg"]);
 
     let first = ["compare", "export", "convert", "check", "hunt"];
     let help = folder.run("--help");

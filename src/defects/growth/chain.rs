@@ -41,6 +41,8 @@ pub(crate) struct Chain {
     pub(crate) function: String,
     /// The innermost function of which one call outgrows the script.
     pub(crate) repeater: String,
+    /// The share of a slow run's samples in `function`. A second loop may have the rest.
+    pub(crate) share: f64,
     /// Why samples stand in for counts, if they do.
     pub(crate) not_counted: Option<String>,
 }
@@ -74,14 +76,14 @@ impl Chain {
 }
 
 /// The profiles of two sizes.
-pub(super) struct Profiles<'a> {
+pub(super) struct Comparison<'a> {
     pub(super) sizes: [u32; 2],
     pub(super) profiles: [&'a Profile; 2],
     /// The factor by which a linear cost grows between them.
     pub(super) linear: f64,
 }
 
-impl Profiles<'_> {
+impl Comparison<'_> {
     /// `None` if these sizes do not show what has made the `slow` run slow.
     pub(super) fn find_chain(&self, slow: &Stacks) -> Option<Chain> {
         let looping = self.find_loop(slow)?;
@@ -99,7 +101,8 @@ impl Profiles<'_> {
 
         path.extend(self.find_work(looping, &path));
         let steps = shorten(path, [looping, &function, &repeater]);
-        Some(Chain { sizes: self.sizes, steps, function, repeater, not_counted: None })
+        let share = find_share(slow, &function).max(find_share(slow, looping));
+        Some(Chain { sizes: self.sizes, steps, function, repeater, share, not_counted: None })
     }
 
     /// The samples say which loops count at the slow size, and the counts choose among those.
@@ -168,10 +171,7 @@ impl Profiles<'_> {
         let callers = all.filter(|it| path.iter().all(|step| step.function != *it));
         let least = LEAST_WORK * callers.clone().map(excess).fold(0.0, f64::max);
 
-        let is_reached = |caller: &str| {
-            let stacks = slow.named().filter(|(stack, _)| stack.contains(&caller));
-            excess(caller) >= least && stacks.map(|(_, share)| share).sum::<f64>() >= LEAST_SHARE
-        };
+        let is_reached = |it: &str| excess(it) >= least && find_share(slow, it) >= LEAST_SHARE;
         callers
             .max_by(|a, b| is_reached(a).cmp(&is_reached(b)).then(excess(a).total_cmp(&excess(b))))
     }
@@ -221,6 +221,10 @@ impl Profiles<'_> {
     fn is_superlinear(&self, [small, large]: [Calls; 2]) -> bool {
         large.cost as f64 >= self.factor_of(1.0 + LEAST_DEGREE) * small.cost as f64
     }
+}
+
+fn find_share(stacks: &Stacks, function: &str) -> f64 {
+    stacks.named().filter(|(stack, _)| stack.contains(&function)).map(|(_, share)| share).sum()
 }
 
 /// Without counts, all calls together are taken for one.

@@ -4,7 +4,7 @@
 //! changes only where the choice begins, and not the chain.
 
 use super::Result;
-use super::chain::{Chain, Profiles};
+use super::chain::{Chain, Comparison};
 use super::growing::Growing;
 use super::law::Law;
 use super::series::{Point, Series};
@@ -174,7 +174,7 @@ impl Profiling<'_> {
         };
         let ratio = f64::from(sizes[1]) / f64::from(sizes[0]);
         let linear = (large / small).max(libm::pow(ratio, harmless));
-        Profiles { sizes, profiles, linear }.find_chain(slow)
+        Comparison { sizes, profiles, linear }.find_chain(slow)
     }
 }
 

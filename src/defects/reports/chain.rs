@@ -6,6 +6,8 @@ use msf_support::number::grouped;
 
 /// A longer name loses the arguments of its templates.
 const LONGEST_NAME: usize = 100;
+/// The rest of a run with this share in the loop is mostly linear work.
+const MOST_OF_RUN: f64 = 0.7;
 /// The functions that run one command after the other, and are not at fault for that.
 const COMMAND_LOOPS: [&str; 2] = ["smt2::parser::operator()", "main"];
 
@@ -38,7 +40,10 @@ pub(super) fn markdown(chain: &Chain) -> String {
     if chain.steps.iter().any(|it| it.place.is_some()) {
         table = table.left("place", |it| plain_cell(it.place.as_deref().unwrap_or("")));
     }
-    format!("{sentence} Each function runs inside the one above it.\n\n{table}")
+    format!(
+        "{sentence} Each function runs inside the one above it.\n\n{table}{}",
+        describe_rest(chain)
+    )
 }
 
 fn describe_loop(Chain { function, repeater, .. }: &Chain) -> String {
@@ -52,6 +57,18 @@ fn describe_loop(Chain { function, repeater, .. }: &Chain) -> String {
     format!(
         "{finding}. A factor compares callgrind's instructions per call, with the callees, \
          at the two sizes."
+    )
+}
+
+/// Whoever fixes the loop should know if the script will still be slow.
+fn describe_rest(Chain { function, share, .. }: &Chain) -> String {
+    if *share >= MOST_OF_RUN {
+        return String::new();
+    }
+    format!(
+        "\n{} has only {:.0} % of the samples of a slow run, so a second loop may remain.\n",
+        code(function),
+        100.0 * share
     )
 }
 
@@ -98,6 +115,7 @@ mod tests {
             ],
             function: "walk".to_owned(),
             repeater: "all".to_owned(),
+            share: 0.9,
             not_counted: None,
         };
 
@@ -110,6 +128,9 @@ mod tests {
         | `walk` | 64 + 4,032 recursive | 128 + 16,256 recursive | × 2.0 | tree.cpp:21 |
         | `std::map<…>::find` | 4,096 | 16,384 | × 1.0 |  |
         ");
+
+        let partial = markdown(&Chain { share: 0.61, ..chain.clone() });
+        assert!(partial.contains("`walk` has only 61 % of the samples"));
 
         let sampled = markdown(&Chain { not_counted: Some("it is so".to_owned()), ..chain });
         assert!(sampled.contains("because it is so.") && sampled.contains("| samples at n = 64 |"));

@@ -16,6 +16,7 @@ use crate::defects::reduce::size::Size;
 
 /// The fields are the keys of `report.json`, and of each defect in `triage.json`.
 #[derive(Clone, Debug, Serialize)]
+#[expect(clippy::struct_excessive_bools, reason = "they are stored")]
 pub(crate) struct DefectReport {
     /// It stays once the defect is confirmed.
     pub(crate) number: usize,

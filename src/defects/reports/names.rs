@@ -61,12 +61,11 @@ fn cut_paths(line: &str) -> String {
         let ends = if opening == '\'' { "'\n" } else { " `'\")|\n" };
         let path = after.split(|it: char| ends.contains(it)).next().unwrap_or_default();
 
-        match path.rfind('/').filter(|_| " `'=([".contains(opening)) {
-            Some(last) => rest = &after[last + 1..],
-            None => {
-                out.push('/');
-                rest = after;
-            }
+        if let Some(last) = path.rfind('/').filter(|_| " `'=([".contains(opening)) {
+            rest = &after[last + 1..];
+        } else {
+            out.push('/');
+            rest = after;
         }
     }
     out + rest

@@ -1,6 +1,7 @@
 //! How many of the defects each release has, and how many have shown themselves up to it
 //! (TypeFuzz's Fig. 6).
 
+use super::heat_map::split_label;
 use crate::defects::matrix::releases::Release;
 use crate::defects::matrix::{Matrix, Measure, Verdict, family};
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
@@ -94,7 +95,7 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
                 (middle(column) - COLUMN * BAR / 2.0, middle(column) + COLUMN * BAR / 2.0);
             canvas.bar((from, high), (to, low), ink(*kind), OPACITY);
         }
-        let (name, version) = release.solver.split_once('@').unwrap_or((&release.solver, ""));
+        let (name, version) = split_label(matrix, &release.solver);
         canvas.text((middle(column), bottom + 18.0), name, LETTER, Align::Middle, Ink::Text);
         canvas.text((middle(column), bottom + 34.0), version, LETTER, Align::Middle, Ink::Text);
     }

@@ -26,7 +26,8 @@ fn profile(paths: &[Path]) -> Profile {
 
 fn find(paths: impl Fn(u64) -> Vec<Path>, slow: &[(&str, u32)]) -> Option<Chain> {
     let profiles = SIZES.map(|it| profile(&paths(it.into())));
-    Profiles { sizes: SIZES, profiles: profiles.each_ref(), linear: 2.0 }.find_chain(&sample(slow))
+    Comparison { sizes: SIZES, profiles: profiles.each_ref(), linear: 2.0 }
+        .find_chain(&sample(slow))
 }
 
 fn name_steps(chain: &Chain) -> Vec<&str> {
@@ -106,7 +107,7 @@ fn samples_give_a_chain_without_calls() {
     let runs = [10, 40].map(|it| sample(&[("main;parse", 10 + it / 4), ("main;all;one", it)]));
     let profiles = runs.each_ref().map(Profile::of_samples);
 
-    let both = Profiles { sizes: SIZES, profiles: profiles.each_ref(), linear: 2.0 };
+    let both = Comparison { sizes: SIZES, profiles: profiles.each_ref(), linear: 2.0 };
     let chain = both.find_chain(&runs[1]).expect("a chain");
     assert_eq!((&*chain.function, chain.steps[2].cost), ("one", [10, 40]));
 }
@@ -116,7 +117,7 @@ fn the_loop_after_a_jump_is_new_and_not_its_dispatcher() {
     let runs = [0, 700].map(|it| sample(&[("main;check", 10), ("main;check;a;b;hot", it)]));
     let profiles = runs.each_ref().map(Profile::of_samples);
 
-    let both = Profiles { sizes: SIZES, profiles: profiles.each_ref(), linear: 2.0 };
+    let both = Comparison { sizes: SIZES, profiles: profiles.each_ref(), linear: 2.0 };
     assert_eq!(both.find_chain(&runs[1]).expect("a chain").function, "hot");
 }
 

@@ -77,7 +77,9 @@ impl Shown<'_> {
 
         // The old models have the user's words.
         let mut testimonies = self.testimonies.clone();
-        testimonies.iter_mut().for_each(|it| it.model.clear());
+        for testimony in testimonies.iter_mut() {
+            testimony.model.clear();
+        }
         Found { case, testimonies, finding: self.finding.clone() }
     }
 
