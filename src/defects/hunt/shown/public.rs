@@ -77,7 +77,7 @@ impl Shown<'_> {
 
         // The old models have the user's words.
         let mut testimonies = self.testimonies.clone();
-        for testimony in testimonies.iter_mut() {
+        for testimony in &mut testimonies {
             testimony.model.clear();
         }
         Found { case, testimonies, finding: self.finding.clone() }
