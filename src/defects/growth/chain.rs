@@ -101,7 +101,7 @@ impl Comparison<'_> {
 
         path.extend(self.find_work(looping, &path));
         let steps = shorten(path, [looping, &function, &repeater]);
-        let share = find_share(slow, &function).max(find_share(slow, looping));
+        let share = slow.share(&function).max(slow.share(looping));
         Some(Chain { sizes: self.sizes, steps, function, repeater, share, not_counted: None })
     }
 
@@ -171,7 +171,7 @@ impl Comparison<'_> {
         let callers = all.filter(|it| path.iter().all(|step| step.function != *it));
         let least = LEAST_WORK * callers.clone().map(excess).fold(0.0, f64::max);
 
-        let is_reached = |it: &str| excess(it) >= least && find_share(slow, it) >= LEAST_SHARE;
+        let is_reached = |it: &str| excess(it) >= least && slow.share(it) >= LEAST_SHARE;
         callers
             .max_by(|a, b| is_reached(a).cmp(&is_reached(b)).then(excess(a).total_cmp(&excess(b))))
     }
@@ -221,10 +221,6 @@ impl Comparison<'_> {
     fn is_superlinear(&self, [small, large]: [Calls; 2]) -> bool {
         large.cost as f64 >= self.factor_of(1.0 + LEAST_DEGREE) * small.cost as f64
     }
-}
-
-fn find_share(stacks: &Stacks, function: &str) -> f64 {
-    stacks.named().filter(|(stack, _)| stack.contains(&function)).map(|(_, share)| share).sum()
 }
 
 /// Without counts, all calls together are taken for one.
