@@ -1,22 +1,25 @@
 //! A search's quick look at a template: the size doubles while the target falls behind.
 
+use std::cell::RefCell;
+
 use super::Result;
 use super::function::Function;
 use super::growing::Growing;
 use super::timer::{Measured, SizedScript, Timer};
 use crate::defects::explain::stacks::Stacks;
 use crate::defects::oracle::role::Role;
-use msf_smt::template::{MOST_BYTES, Template};
+use msf_smt::template::{MOST_BYTES, Measure, Template};
 
 const FIRST_SIZE: u32 = 6;
 /// CPU seconds of a run at the first size. A script that is slow there needs no template.
 const FIRST_LIMIT: f64 = 0.1;
-/// CPU seconds beyond those of the first size from which a time says something. This is added to
-/// each time a tenth, so that noise makes no ratio.
-const NOTICEABLE: f64 = 0.02;
+/// CPU seconds beyond those of the first size from which a time says something.
+const NOTICEABLE: f64 = 0.01;
+/// So many seconds are added to each time, so that noise makes no ratio.
+const NOISE: f64 = 0.002;
 /// The target gets only so many of those seconds until the reference has answered. Most scripts
 /// that turn hard at once do so for both solvers.
-const FIRST_WORK: f64 = 0.06;
+const FIRST_WORK: f64 = 0.04;
 /// The target is slow if it takes so many seconds, and so many times the reference's.
 const SLOW_SECONDS: f64 = 0.2;
 const SLOW_RATIO: f64 = 4.0;
@@ -26,6 +29,10 @@ const SUDDEN: f64 = 1.5;
 const LONGEST_REFERENCE: f64 = 0.15;
 /// The size doubles while the ratio of the times rises by this factor.
 const LEAST_RISE: f64 = 1.25;
+/// A recursion of this depth overflows a stack of 8 MB if each level takes 256 bytes.
+const OVERFLOW_DEPTH: u32 = 32_768;
+/// CPU seconds of the run at that depth.
+const OVERFLOW_LIMIT: f64 = 0.25;
 
 /// How long the size goes on doubling.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,14 +74,14 @@ struct Look {
 
 impl Look {
     fn ratio(&self) -> f64 {
-        (self.target.seconds + NOTICEABLE / 10.0) / (self.reference.seconds + NOTICEABLE / 10.0)
+        (self.target.seconds + NOISE) / (self.reference.seconds + NOISE)
     }
 
     /// The seconds from which the target's time on the next script has outgrown both that script
     /// and the reference's time.
     fn behind_from(&self, bytes: usize, reference: &Measured) -> f64 {
         let longer = bytes as f64 / self.bytes as f64;
-        let in_step = self.ratio() * (reference.seconds + NOTICEABLE / 10.0);
+        let in_step = self.ratio() * (reference.seconds + NOISE);
 
         LEAST_RISE * in_step.max(longer * self.target.seconds)
     }
@@ -89,21 +96,10 @@ pub(crate) fn screen(
     patience: Patience,
     timer: &dyn Timer,
 ) -> Result<Screening> {
-    let climb = Climb { template, patience, timer };
-    let target = timer.time(Role::Target, climb.at(FIRST_SIZE), FIRST_LIMIT)?;
-    if !target.solved {
-        return Ok(Screening { failure: Some(target.result), ..Screening::default() });
-    }
-
-    let reference = timer.time(Role::Reference, climb.at(FIRST_SIZE), FIRST_LIMIT)?;
-    let first = Look { size: FIRST_SIZE, bytes: 0, target, reference, stacks: None };
-    let noticeable = if first.reference.solved { climb.find_noticeable(&first)? } else { None };
-    let Some(noticeable) = noticeable else { return Ok(Screening::default()) };
-
-    let last = climb.follow(noticeable)?;
-    let difference = libm::log2(last.ratio() / first.ratio());
-    let slow = if last.target.ran_out { Some(climb.name_function(last)?) } else { None };
-    Ok(Screening { difference, slow, ..Screening::default() })
+    let climb = Climb { template, patience, timer, answered: RefCell::default() };
+    let screening = climb.screen()?;
+    climb.try_overflow()?;
+    Ok(screening)
 }
 
 /// No run of the target is longer than its verdict needs, so a look that runs out is slow.
@@ -111,9 +107,54 @@ struct Climb<'a> {
     template: &'a Template,
     patience: Patience,
     timer: &'a dyn Timer,
+    /// The target's last run that ended with an answer, and its size.
+    answered: RefCell<Option<(u32, Measured)>>,
 }
 
 impl Climb<'_> {
+    fn screen(&self) -> Result<Screening> {
+        let target = self.time_target(FIRST_SIZE, FIRST_LIMIT)?;
+        if !target.solved {
+            return Ok(Screening { failure: Some(target.result), ..Screening::default() });
+        }
+
+        let reference = self.timer.time(Role::Reference, self.at(FIRST_SIZE), FIRST_LIMIT)?;
+        let first = Look { size: FIRST_SIZE, bytes: 0, target, reference, stacks: None };
+        let noticeable = if first.reference.solved { self.find_noticeable(&first)? } else { None };
+        let Some(noticeable) = noticeable else { return Ok(Screening::default()) };
+
+        let last = self.follow(noticeable)?;
+        let difference = libm::log2(last.ratio() / first.ratio());
+        let slow = if last.target.ran_out { Some(self.name_function(last)?) } else { None };
+        Ok(Screening { difference, slow, ..Screening::default() })
+    }
+
+    /// Most sizes get no run of the reference. One at which the target changes its answer does, so
+    /// that the timer sees a contradiction.
+    fn time_target(&self, size: u32, limit: f64) -> Result<Measured> {
+        let target = self.timer.time(Role::Target, self.at(size), limit)?;
+
+        if target.solved
+            && let Some((_, before)) = self.answered.replace(Some((size, target.clone())))
+            && before.result != target.result
+        {
+            self.timer.time(Role::Reference, self.at(size), LONGEST_REFERENCE)?;
+        }
+        Ok(target)
+    }
+
+    /// Runs the target on a term that is deep enough to crash it, unless that would take too long.
+    fn try_overflow(&self) -> Result<()> {
+        let Some((size, run)) = self.answered.take() else { return Ok(()) };
+        let expected = run.seconds * f64::from(OVERFLOW_DEPTH) / f64::from(size);
+
+        let is_deeper = self.template.measure() == Measure::Depth && size < OVERFLOW_DEPTH;
+        if is_deeper && expected <= 2.0 * OVERFLOW_LIMIT {
+            self.timer.time(Role::Target, self.at(OVERFLOW_DEPTH), OVERFLOW_LIMIT)?;
+        }
+        Ok(())
+    }
+
     fn at(&self, size: u32) -> SizedScript<'_> {
         SizedScript { template: self.template, size }
     }
@@ -135,11 +176,11 @@ impl Climb<'_> {
         let mut work = 0.0;
 
         loop {
-            let factor = if work < NOTICEABLE / 4.0 { 4 } else { 2 };
+            let factor = if work < NOTICEABLE / 2.0 { 4 } else { 2 };
             size *= factor;
             let Some(bytes) = self.count_bytes(size) else { return Ok(None) };
 
-            let target = self.timer.time(Role::Target, self.at(size), start + FIRST_WORK)?;
+            let target = self.time_target(size, start + FIRST_WORK)?;
             let linear = f64::from(factor) * work;
             work = target.seconds - start;
             if !(target.solved || target.ran_out) {
@@ -190,7 +231,7 @@ impl Climb<'_> {
                 let (target, stacks) = self.timer.sample(self.at(size), limit)?;
                 (target, Some(stacks))
             } else {
-                (self.timer.time(Role::Target, self.at(size), limit)?, None)
+                (self.time_target(size, limit)?, None)
             };
 
             has_trend = target.ran_out || (target.solved && target.seconds >= behind);

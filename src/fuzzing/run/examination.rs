@@ -17,7 +17,7 @@ const FOLDER_INTERVAL: Duration = Duration::from_secs(2);
 /// own time. Only the steps that lead to new defects ever want that much.
 const TURN_FACTOR: f64 = 3.0;
 /// Templates show new functions faster than any share could examine them, and a rare one needs many.
-const TURN_FACTOR_OF_TEMPLATES: f64 = 1.7;
+const TURN_FACTOR_OF_TEMPLATES: f64 = 1.0;
 
 impl From<store::Error> for FuzzRunError {
     fn from(error: store::Error) -> Self {
