@@ -8,12 +8,14 @@
 //! numbered. `triage --known` only reads that store. `fuzz --resume` saves it, and from then on the
 //! run has the current format.
 
+mod answers;
 mod config;
 mod experiment;
 mod run;
 mod spellings;
 mod store;
 
+pub(crate) use answers::{add_findings, complete_answers};
 pub(crate) use config::{config_of_run, read_config, read_options};
 pub(crate) use experiment::{is_planted_without_plan, read_experiment, released_plan};
 pub(crate) use run::{replay, run_with_candidates, upgrade_checkpoint};

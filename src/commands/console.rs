@@ -217,6 +217,10 @@ impl Monitor for Console {
         self.say_result(number, result);
     }
 
+    fn finding(&self, line: &str) {
+        self.say(line);
+    }
+
     fn standing(&self, progress: &Progress) {
         self.standing.lock().note(*progress);
         self.open_panel(panel::ROWS);

@@ -46,10 +46,10 @@ impl PathKind {
             PathKind::File
         } else if has(names::CONFIG) {
             PathKind::Run
-        } else if has(names::STORE) || has(JSON) {
-            PathKind::Triage
         } else if has(HUNT) {
             PathKind::Hunt
+        } else if has(names::STORE) || has(JSON) {
+            PathKind::Triage
         } else if has(names::EXPERIMENT) {
             PathKind::Experiment
         } else if has(SCRIPT) && [REPORT_JSON, RECORD, FINDING_JSON].into_iter().any(has) {

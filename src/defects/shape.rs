@@ -4,6 +4,15 @@ use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::term::{Head, LiteralKind, Parts, TermId, Terms};
 
+/// The structural class of a script: how many assertions, and which operators how often. Candidates
+/// of one class are likely one defect.
+pub(crate) fn class_of(script: &Script) -> String {
+    let counts = script.operator_counts();
+    let operators: Vec<String> =
+        counts.iter().map(|(name, count)| format!("{name}*{count}")).collect();
+    format!("{} assertions: {}", script.assertions().count(), operators.join(" "))
+}
+
 /// The shape of a script: equal for scripts that are the same up to names, literals, widths of
 /// bit-vectors and other indices, the logic, and on which side of an equation its literal stands.
 pub(crate) fn shape(script: &Script) -> u128 {

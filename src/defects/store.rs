@@ -1,5 +1,5 @@
-//! Slow scripts → one defect per cause. `fuzz`, `triage` and experiments all use this one store and
-//! one policy.
+//! Slow scripts and suspect answers → one defect per cause. `fuzz`, `triage`, `compare`, `hunt` and
+//! experiments all use this one store and one policy. [`answers`] has what is not about time.
 //!
 //! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those
 //! facts by the [`rules`], and the probable causes of unexamined candidates by [`probable_causes`].
@@ -20,6 +20,7 @@
 mod across;
 pub(crate) mod analysis;
 mod anonymous;
+mod answers;
 mod avoidance;
 mod candidates;
 mod census;
@@ -50,6 +51,7 @@ mod task;
 pub(crate) mod views;
 
 pub(crate) use across::{OfRun, across_runs};
+pub(crate) use answers::{AnswerFact, Source, Suspect};
 pub(crate) use avoidance::Avoided;
 pub(crate) use candidates::{Candidate, Folder};
 pub(crate) use census::{CountedCause, census};

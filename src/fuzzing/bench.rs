@@ -11,7 +11,7 @@ use crate::defects::reduce::property::Meter;
 use crate::defects::store::{self, Examine, Session, Solvers};
 use crate::fuzzing::blocks;
 use crate::fuzzing::config::{RunConfig, Screening};
-use crate::fuzzing::run::{CheckSuspects, Examiner, Pace, ScreenTemplates, Source};
+use crate::fuzzing::run::{Examiner, Pace, ScreenTemplates, Source};
 use crate::fuzzing::screen::{Account, Comparing, Screener, ScreeningLimits};
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
@@ -291,17 +291,13 @@ impl Bench {
     }
 
     /// These solvers as the source of a run's evaluations.
-    pub(crate) fn source<'a>(
-        &'a self,
-        config: &RunConfig,
-        suspects: Option<&'a dyn CheckSuspects>,
-    ) -> Source<'a> {
+    pub(crate) fn source(&self, config: &RunConfig, hunts: bool) -> Source<'_> {
         let examiner = Examiner {
             solvers: &self.session,
             learns: config.learn,
             confirms: config.confirm.enabled,
             reports: self.session.explainer.is_some(),
-            suspects,
+            hunts,
             templates: Some(self),
             pace: Pace::BesideSearch,
         };

@@ -311,7 +311,7 @@ fn with_solvers<T>(
         learns: teacher.is_some(),
         confirms: options.confirm.is_some(),
         reports: false,
-        suspects: None,
+        hunts: false,
         templates: None,
         pace: Pace::BetweenGenerations,
     };

@@ -11,8 +11,6 @@ mod news;
 mod roles;
 mod seeds;
 mod summary;
-mod suspects;
-pub(super) mod unchecked;
 
 use std::path::{Path, PathBuf};
 

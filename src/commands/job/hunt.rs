@@ -1,18 +1,15 @@
 //! A hunt, from what is asked for to what was found: searches for wrong answers, models that
 //! do not hold, and crashes.
 
-mod defects;
 mod display;
 mod lists;
 mod models;
 mod record;
 mod request;
 mod seeds;
-mod small;
 mod solvers;
 mod store;
 mod strategy;
-mod watch;
 
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -24,8 +21,8 @@ use crate::defects::hunt::choices::StrategyName;
 use crate::defects::hunt::lists::Lists;
 use crate::defects::hunt::outcome::Outcome;
 use crate::defects::hunt::seeds::Seeds;
-use crate::defects::hunt::source::Source;
 use crate::defects::hunt::{Ended, Plan, Screening, State, Tally, hunt};
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use display::Display;
 pub(crate) use lists::lists_in_force;
@@ -39,10 +36,8 @@ use record::{Asked, Begun};
 pub(crate) use request::HuntRequest;
 pub(in crate::commands::job) use seeds::SeedFiles;
 use solvers::Solvers;
-pub(in crate::commands::job) use store::Keeping;
-use store::Store;
+use store::Keeping;
 use strategy::source;
-pub(in crate::commands::job) use watch::{Unwatched, Watch};
 
 /// What a hunt came to.
 #[derive(Debug)]
@@ -104,7 +99,7 @@ pub(crate) fn run(request: &HuntRequest, interrupt: &Interrupt) -> anyhow::Resul
 }
 
 impl Begun {
-    /// Hunts, as [`hunted`] does.
+    /// The inner error has ended the hunt before its time, and what was found before stands.
     fn hunt(
         &self,
         Solvers { provers, configurations }: &Solvers,
@@ -112,7 +107,7 @@ impl Begun {
         lists: &Lists,
         interrupt: &Interrupt,
     ) -> anyhow::Result<(Outcome, anyhow::Result<()>)> {
-        let Begun { args, seeds, before, out, .. } = self;
+        let Begun { args, seeds, before, .. } = self;
         let pool = msf_support::threads::thread_pool(args.jobs.get())?;
         let order = args.shuffle.then(|| seeds.shuffled(args.seed));
         let plan = Plan {
@@ -126,17 +121,8 @@ impl Begun {
         };
         let spent = Duration::try_from_secs_f64(before.wall_seconds).unwrap_or(Duration::MAX);
         let left = args.time.map(|time| time.saturating_sub(spent));
-        let keeping = Keeping {
-            out: out.clone(),
-            limit: args.limit(),
-            minimise: args.minimise,
-            bounds: args.storm.bounds(),
-            seed: args.seed,
-            before: before.clone(),
-            helpers: Vec::new(),
-            is_generated: args.seeds.is_empty(),
-            deadline: left.and_then(|left| Instant::now().checked_add(left)),
-        };
+        let deadline = left.and_then(|left| Instant::now().checked_add(left));
+
         let model_prover =
             args.models_from.as_ref().filter(|_| args.strategy == StrategyName::Storm);
         let models = model_prover
@@ -151,11 +137,30 @@ impl Begun {
         let console = Console::new(args.jobs.get());
         let names: Vec<&str> = provers.iter().map(|prover| prover.name()).collect();
         console.title(&format!("{}, seed {}", names.join(", "), args.seed));
-        let watch = Display::new(&console, seeds, args, before);
+        let display = Display::new(&console, seeds, args, before);
         let screening = args.screening();
-        let hunted =
-            hunted(source.as_ref(), &provers, &plan, &screening, keeping, &watch, interrupt);
-        seeds.last_note().iter().for_each(|note| watch.warn(note));
+        let plan = Plan { heard: &|testimonies| display.heard(testimonies), ..plan };
+
+        // This keeps the root of the scratch folders, which each run would otherwise make and remove.
+        let _scratch = Scratch::new()?;
+        let mut state = State { tally: before.tally.clone(), position: before.position };
+        let hunted = interrupt.until(deadline, |halt| {
+            let check = AnswerCheck { provers: &provers, limit: args.limit(), interrupt: halt };
+            let mut keeping = Keeping::open(self, check, &display)?;
+            let result = keeping.continue_reductions(&mut state.tally).and_then(|()| {
+                hunt(source.as_ref(), &provers, &plan, &screening, &mut keeping, &mut state, halt)
+            });
+
+            let is_late = |&it: &Ended| it == Ended::Interrupted && !interrupt.is_set();
+            let ended = result.as_ref().ok().map(|it| if is_late(it) { Ended::Time } else { *it });
+            anyhow::Ok((keeping.write(&state, ended)?, result.map(drop)))
+        });
+
+        // Where nothing was compared, that is said with the same words.
+        if state.tally.nothing_compared().is_none() {
+            state.tally.warnings().iter().for_each(|it| console.warn(&format!("warning: {it}")));
+        }
+        seeds.last_note().iter().for_each(|note| console.warn(note));
         let has_timeouts = |tally: &Tally| {
             tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()))
         };
@@ -188,43 +193,4 @@ impl Begun {
         let reasons = outcome.tally.reasons();
         anyhow::bail!("no seed script can be read:\n{}", reasons.trim_end())
     }
-}
-
-/// Hunts, and keeps what is found as it comes, until the deadline at the latest; `Err` inside is
-/// what ended the hunt before its time, and what was found before stands.
-pub(in crate::commands::job) fn hunted(
-    source: &dyn Source,
-    provers: &[&dyn Prover],
-    plan: &Plan<'_>,
-    screening: &Screening,
-    keeping: Keeping,
-    watch: &dyn Watch,
-    interrupt: &Interrupt,
-) -> anyhow::Result<(Outcome, anyhow::Result<()>)> {
-    // Holds the root of all scratch folders, which would otherwise be made and removed for each
-    // run.
-    let _scratch = Scratch::new()?;
-    let mut state =
-        State { tally: keeping.before.tally.clone(), position: keeping.before.position };
-    let deadline = keeping.deadline;
-    interrupt.until(deadline, |halt| {
-        let mut store = Store::create(keeping, provers, watch, halt)?;
-        let plan = Plan { heard: &|testimonies| watch.heard(testimonies), ..*plan };
-        let result =
-            hunt::<anyhow::Error>(source, provers, &plan, screening, &mut store, &mut state, halt);
-        // Where nothing was compared, that is said, with the same words.
-        if state.tally.nothing_compared().is_none() {
-            state
-                .tally
-                .warnings()
-                .iter()
-                .for_each(|warning| watch.warn(&format!("warning: {warning}")));
-        }
-        let (ended, result) = match result {
-            Ok(Ended::Interrupted) if !interrupt.is_set() => (Some(Ended::Time), Ok(())),
-            Ok(ended) => (Some(ended), Ok(())),
-            Err(error) => (None, Err(error)),
-        };
-        Ok((store.finish(ended)?, result))
-    })
 }

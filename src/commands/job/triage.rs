@@ -13,18 +13,20 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use self::findings::Hunts;
+use self::findings::{Hunts, list_own};
 use self::gather::Runs;
 use crate::commands::gate::{Gate, describe_gap};
 use crate::commands::job::fuzz::aftermath::recount;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
+use crate::defects::hunt::outcome::Outcome;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::reports::{DefectReport, Reason, Stopped};
 use crate::defects::store::reuse::{Inputs, ProbableMembers};
-use crate::defects::store::views::{self, CLUSTERS, List, RunFolders};
+use crate::defects::store::views::{self, CLUSTERS, HuntFolder, List, RunFolders};
 use crate::defects::store::{
-    CountedCause, Dismissal, Ended, Examine, Goal, Plan, Session, Step, Store, census, import,
+    CountedCause, Dismissal, Ended, Examine, Goal, Plan, Session, Step, Store, Suspect, census,
+    import,
 };
 use crate::experiments::ExperimentFolder;
 use crate::fuzzing::config::RunConfig;
@@ -128,6 +130,8 @@ pub(crate) enum Extent {
     /// triage has reduced costs what it did, so that one that was stopped comes to what it would
     /// have come to without the stop.
     Counts,
+    /// No step on a slow script. A run's list is written only if it `lists`.
+    Answers { lists: bool },
 }
 
 /// What a triage gets from the job that it is a part of.
@@ -138,6 +142,11 @@ pub(super) struct Given {
     pub(super) log: Arc<RunLog>,
     /// The files on which a comparison has found the target worse.
     pub(super) losses: HashMap<PathBuf, Loss>,
+    /// The queries on which it has found a solver wrong, and where their findings go.
+    pub(super) suspects: Vec<Suspect>,
+    pub(super) findings: Option<PathBuf>,
+    /// CPU time for the suspects of a run's search.
+    pub(super) hunt: Option<Duration>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -169,7 +178,7 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
     let run = gather::own_run(request).filter(|root| !RunDirectory::is_in_use(root));
     let run = run.map(|root| RunDirectory::open(&root)).transpose()?;
     let mut folders = run.as_ref().map(|run| RunFolders::new(run.root()));
-    let list = triaged(request, folders.as_mut(), interrupt, &Given::default())?;
+    let (list, _) = triaged(request, folders.as_mut(), interrupt, &Given::default())?;
     if let Some(run) = run
         && let Some(mut summary) = read_summary(run.root())?
     {
@@ -191,7 +200,7 @@ pub(crate) fn sum_up(list: &List) -> Gate {
         (list.stopped.is_some() && list.confirmed() == 0).then(|| "the budget ended".to_owned()),
     ];
     Gate {
-        has_found: list.confirmed() > 0,
+        has_found: list.confirmed() > 0 || list.findings.iter().any(|it| it.fails_check),
         has_checked: list.scripts > count(Reason::is_open) + failed,
         gaps: gaps.into_iter().flatten().collect(),
     }
@@ -203,7 +212,7 @@ pub(super) fn triaged(
     run: Option<&mut RunFolders>,
     interrupt: &Interrupt,
     given: &Given,
-) -> anyhow::Result<List> {
+) -> anyhow::Result<(List, Outcome)> {
     interrupt.until(given.deadline, |halt| {
         let reading = halt.with_budget(args.budget.map(|budget| budget / 2));
         let reader =
@@ -213,7 +222,7 @@ pub(super) fn triaged(
         let hunts = Hunts::merge(&runs.merged())?;
         let read_inputs = |probable| {
             let inputs = gather::inputs(args, &runs, given, &reader, probable)?;
-            if hunts.findings.is_empty() {
+            if hunts.findings.is_empty() && given.suspects.is_empty() {
                 gather::require_scripts(args, &inputs)?;
             }
             anyhow::Ok(inputs)
@@ -221,13 +230,13 @@ pub(super) fn triaged(
 
         let inputs =
             run.is_none().then(|| read_inputs(runs.choose_for_probable(args))).transpose()?;
-        // What cannot be written must show now, not after runs.
-        fs::create_dir_all(&args.out)
-            .map_err(|source| NotWritten { path: args.out.clone(), source })?;
-
         let mut session = solvers::session(args, gather::known_patterns(args, &runs)?, halt)?;
         session.log = Arc::clone(&given.log);
-        let _alone = RunDirectory::claim(&args.out)?;
+        session.has_users_scripts |= !given.suspects.is_empty();
+
+        // What cannot be written must show now, not after runs.
+        let lists = args.extent != Extent::Answers { lists: false };
+        let _alone = lists.then(|| RunDirectory::claim(&args.out)).transpose()?;
 
         let of_run = run.as_ref().map(|run| store_of_run(run.root(), &args.out, &session, halt));
         let of_run = of_run.transpose()?.flatten();
@@ -237,14 +246,15 @@ pub(super) fn triaged(
         let probable = inputs.as_ref().map_or(ProbableMembers::Checked, Inputs::probable);
         let mut store = match (of_run, inputs) {
             (Some(store), _) => store,
-            (None, Some(inputs)) => gather::store(args, inputs, &session, halt)?,
-            (None, None) => gather::store(args, read_inputs(probable)?, &session, halt)?,
+            (None, Some(inputs)) => gather::store(args, inputs, given, &session, halt)?,
+            (None, None) => gather::store(args, read_inputs(probable)?, given, &session, halt)?,
         };
         store.save()?;
         let has_untimed_commands = reading.is_set();
 
         let taken_over = if run.is_some() { 0 } else { store.defects().count() };
         let goal = match args.extent {
+            Extent::Answers { .. } => Goal::Nothing,
             Extent::Counts => Goal::Counts,
             Extent::Reports if probable == ProbableMembers::Counted => Goal::Reports,
             Extent::Reports if run.is_some() || taken_over > 0 => Goal::Evidence,
@@ -254,10 +264,16 @@ pub(super) fn triaged(
         let spent = reading.spent() + Duration::try_from_secs_f64(earlier).unwrap_or_default();
         let budget = args.budget.map(|budget| budget.saturating_sub(spent));
 
-        let mut triaging = Triaging { args, run, session: &session, probable, hunts };
-        triaging.advance_all(&mut store, goal, budget, given.deadline, halt)?;
+        let of_findings = || run.as_ref().map_or(&*args.out, |it| it.root()).join(names::HUNT);
+        let findings = HuntFolder::new(given.findings.clone().unwrap_or_else(of_findings));
+        let mut triaging = Triaging { args, run, session: &session, probable, hunts, findings };
+        triaging.advance_all(&mut store, goal, budget, given, halt)?;
+        if !lists {
+            return Ok((List::of(&store, None), store.sum_up_answers()));
+        }
 
-        let required = Plan::of_triage(&store, &session, None, goal.min(Goal::Reports));
+        let required = if goal == Goal::Counts { goal } else { Goal::Reports };
+        let required = Plan::of_triage(&store, &session, None, required);
         let required = required.for_inputs(probable, &store);
         let is_cut = has_untimed_commands || store.is_pending(&session, &required);
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
@@ -275,7 +291,7 @@ pub(super) fn triaged(
                 folder.display()
             );
         }
-        Ok(list)
+        Ok((list, store.sum_up_answers()))
     })
 }
 
@@ -319,6 +335,7 @@ fn store_of_run(
         return Ok(None);
     }
     version::stamp(root)?;
+    migrations::complete_answers(&mut store, root)?;
     store.set(session.setting());
     // A triage with other options may have used this folder. From now on it is a view of the run's
     // store.
@@ -337,6 +354,7 @@ struct Triaging<'a> {
     probable: ProbableMembers,
     /// Those of the runs that it merges.
     hunts: Hunts,
+    findings: HuntFolder,
 }
 
 impl Triaging<'_> {
@@ -345,13 +363,14 @@ impl Triaging<'_> {
         store: &mut Store,
         goal: Goal,
         budget: Option<Duration>,
-        deadline: Option<Instant>,
+        Given { deadline, hunt, .. }: &Given,
         halt: &Interrupt,
     ) -> anyhow::Result<()> {
         let session = self.session;
         let probable = self.probable;
         let halt = &halt.with_budget_for_own_work_too(budget);
         let began = Instant::now();
+        let for_suspects = hunt.map_or(0.0, |it| store.answer_seconds() + it.as_secs_f64());
         let plan = |store: &Store| {
             // Until the deadline, solvers will likely get the cores that they have had so far.
             let cores = (1.0 + halt.spent().as_secs_f64()) / (1.0 + began.elapsed().as_secs_f64());
@@ -359,11 +378,16 @@ impl Triaging<'_> {
             let in_budget = budget.map(|budget| budget.saturating_sub(halt.spent()).as_secs_f64());
             let left = in_time.into_iter().chain(in_budget).reduce(f64::min);
 
-            Plan::of_triage(store, session, left, goal).for_inputs(probable, store)
+            let plan = Plan::of_triage(store, session, left, goal);
+            plan.for_inputs(probable, store).with_suspects(store, for_suspects)
         };
 
         let mut next_write = began;
         let mut on_end = |store: &mut Store, Ended { step, id, result }| {
+            if let Step::Hear(_) = step {
+                result.inspect(|line| progress!("{line}"));
+                return Ok(self.findings.update(store)?);
+            }
             if let Some(result) = result {
                 progress!("{}: {result}", store.entries()[id].found.name);
             }
@@ -392,7 +416,9 @@ impl Triaging<'_> {
 
         let mut list = List::of(store, stopped);
         list.taken_over = taken_over.min(list.confirmed());
-        list.findings.clone_from(&self.hunts.findings);
+        self.findings.update(store)?;
+        list.findings =
+            [list_own(store, &self.findings.path), self.hunts.findings.clone()].concat();
         list.unchecked_suspects = self.hunts.unchecked_suspects;
         views::write_triage(store, &list, &self.args.out)?;
         for defect in &list.defects {

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 
+use super::check::Check;
 use super::run::Run;
 use super::verdict::{Outcome, Pair, Verdict};
 use crate::defects::matrix::LeftOut;
@@ -113,6 +114,15 @@ impl Row {
     pub(crate) fn scored_runs(&self) -> Option<&Pair<Run>> {
         let counts = !matches!(self.outcome.verdict, Verdict::Refused | Verdict::Unsettled);
         self.outcome.runs.as_ref().filter(|_| counts)
+    }
+
+    /// Notes that a model proves one of two opposite answers wrong.
+    pub(crate) fn refute(&mut self, solver: Role, name: &str) {
+        if self.outcome.verdict == Verdict::Opposite {
+            let reason = format!("{name} is wrong");
+            self.outcome.check = Some(Check { solver, result: Trust::Refuted, reason });
+            self.regression = solver == Role::Target;
+        }
     }
 
     /// Each solver's time, if it has solved the query.

@@ -155,7 +155,8 @@ impl Outcome {
 
     /// Whether a hunt can tell which solver is wrong. It judges no optimum.
     pub(crate) fn is_for_hunt(&self) -> bool {
-        self.verdict.is_suspect() && !self.has_only_other_optimum()
+        let is_error = self.verdict == Verdict::Refused && self.is_regression();
+        is_error || (self.verdict.is_suspect() && !self.has_only_other_optimum())
     }
 
     pub(super) fn has_only_other_optimum(&self) -> bool {

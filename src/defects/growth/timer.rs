@@ -11,8 +11,9 @@ use crate::defects::explain::{Sampler, count_calls};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::meter::Meter;
 use crate::defects::oracle::role::Role;
+use crate::defects::oracle::suspicion::{Grown, Subject};
 use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::template::Template;
+use msf_smt::template::{EXAMPLE_SIZE, Template};
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::evaluate::written::text_for;
@@ -70,7 +71,21 @@ impl SolverTimer<'_> {
         count_calls(self.sampled, &text, self.meter, self.interrupt)
     }
 
-    fn run(&self, solver: &Solver, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
+    fn watch(&self, role: Role, sized: SizedScript<'_>, answer: &Answer) {
+        let SizedScript { template, size } = sized;
+        let digest = || Some(format!("{size} {}", template.text(EXAMPLE_SIZE)?));
+        let subject = || Subject::Grown(Grown { template: template.clone(), size });
+
+        self.meter.lookout.note(role == Role::Target, answer, digest, subject);
+    }
+
+    fn run(
+        &self,
+        role: Role,
+        solver: &Solver,
+        sized: SizedScript<'_>,
+        limit: f64,
+    ) -> Result<Measured> {
         let Some(text) = write_for(solver, sized) else {
             return Ok(measure(&Timed::new(Answer::Unsupported(String::new()), 0.0), limit));
         };
@@ -84,13 +99,14 @@ impl SolverTimer<'_> {
         }
 
         self.meter.charge(run.cpu_seconds);
+        self.watch(role, sized, &answer);
         Ok(measure(&Timed::of(answer, &run), limit))
     }
 }
 
 impl Timer for SolverTimer<'_> {
     fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
-        self.run(self.solvers[role as usize], sized, limit)
+        self.run(role, self.solvers[role as usize], sized, limit)
     }
 
     fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
@@ -99,10 +115,11 @@ impl Timer for SolverTimer<'_> {
             let sampled =
                 self.sampler.sample(self.sampled, &text, duration, self.meter, self.interrupt)?;
             if let Some(run) = sampled.run {
+                self.watch(Role::Target, sized, &run.answer);
                 return Ok((measure(&run, limit), sampled.stacks.unwrap_or_default()));
             }
         }
-        Ok((self.run(self.sampled, sized, limit)?, Stacks::default()))
+        Ok((self.run(Role::Target, self.sampled, sized, limit)?, Stacks::default()))
     }
 }
 

@@ -123,6 +123,14 @@ impl AnswerCheck<'_> {
         };
         *seconds += further + said.iter().map(Testimony::seconds).sum::<f64>();
         accusations.sort_by_key(|it| it.finding.kind != FindingKind::Crash);
+        if case.seeks_errors {
+            let errors = self.find_errors(&case.script, said, seconds)?.into_iter();
+            accusations.extend(errors.map(|finding| Accusation {
+                finding,
+                query: None,
+                alone: None,
+            }));
+        }
         let found = |Accusation { finding, alone, .. }| {
             let (script, testimonies) =
                 alone.unwrap_or_else(|| (case.script.clone(), said.to_vec()));

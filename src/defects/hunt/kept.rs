@@ -106,6 +106,7 @@ impl<'a> KeptFinding<'a> {
                 let wanted = if kept.answer == Answer::Sat { "unsat" } else { "sat" };
                 kept.opposed = Some(opposing(wanted)?);
             }
+            FindingKind::Error => kept.opposed = Some(opposing("sat").or(opposing("unsat"))?),
             FindingKind::InvalidModel | FindingKind::Crash | FindingKind::Incompleteness => {}
         }
         let opponent = kept.opposed.as_ref().and_then(|(prover, _)| said(prover.name()));
@@ -204,6 +205,10 @@ impl<'a> KeptFinding<'a> {
                     })
                 }
             },
+            FindingKind::Error => {
+                let answer = self.answer(guilty, script, interrupt)?;
+                answer.is_refusal() && is_same_crash(answer.detail(), self.answer.detail())
+            }
             FindingKind::Disagreement | FindingKind::Incompleteness => {
                 self.answer(guilty, script, interrupt)?.name() == self.answer.name()
             }

@@ -34,6 +34,14 @@ enum About {
 }
 
 impl Likeness {
+    /// The telling operators of its smallest script; none of a crash.
+    pub(super) fn operators(&self) -> BTreeSet<&str> {
+        match &self.about {
+            About::Operators(names) => names.iter().map(String::as_str).collect(),
+            About::Place(_) => BTreeSet::new(),
+        }
+    }
+
     pub(crate) fn is_like_in_any_version(&self, other: &Likeness) -> bool {
         let names = |it: &Likeness| {
             it.solvers
@@ -56,7 +64,9 @@ impl Likeness {
             kind => Direction::Other(kind),
         };
         let about = match finding.kind {
-            FindingKind::Crash => About::Place(place_of_crash(finding.message())),
+            FindingKind::Crash | FindingKind::Error => {
+                About::Place(place_of_crash(finding.message()))
+            }
             _ => {
                 About::Operators(small.telling_operators().into_iter().map(str::to_owned).collect())
             }

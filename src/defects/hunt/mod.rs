@@ -17,8 +17,10 @@ pub(crate) mod chains;
 pub(crate) mod choices;
 pub(crate) mod configurations;
 mod dispatch;
+pub(crate) mod findings;
 pub(crate) mod fresh;
 mod hearing;
+pub(crate) mod jury;
 pub(crate) mod kept;
 pub(crate) mod likeness;
 pub(crate) mod lists;
@@ -26,17 +28,20 @@ pub(crate) mod minimise;
 pub(crate) mod outcome;
 pub(crate) mod parameters;
 pub(crate) mod plainest;
+mod origin;
 mod refusals;
 pub(crate) mod report;
 mod screening;
 pub(crate) mod seeds;
 pub(crate) mod shown;
 pub(crate) mod size;
+mod small;
 pub(crate) mod source;
 mod step;
 mod tables;
 mod tally;
 mod together;
+pub(crate) mod unchecked;
 pub(crate) mod witness;
 
 use std::sync::LazyLock;
@@ -105,9 +110,6 @@ pub(crate) struct Plan<'a> {
     pub pool: &'a rayon::ThreadPool,
     /// The seeds in the order of their turns; that of their numbers if none.
     pub order: Option<&'a [usize]>,
-    /// Whether the tally says how many scripts of each seed were asked about, which takes a line
-    /// a seed.
-    pub by_seed: bool,
     /// Which solvers are configurations of one; all are asked about each script if none.
     pub configurations: Option<&'a Configurations>,
     /// Which findings are known already.
@@ -118,10 +120,10 @@ pub(crate) struct Plan<'a> {
 
 impl std::fmt::Debug for Plan<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Plan { scripts, budget, until, limit, by_seed, .. } = self;
+        let Plan { scripts, budget, until, limit, .. } = self;
         let mut shown = f.debug_struct("Plan");
         shown.field("instances", scripts).field("budget", budget).field("until", until);
-        shown.field("limit", limit).field("by_seed", by_seed).finish_non_exhaustive()
+        shown.field("limit", limit).finish_non_exhaustive()
     }
 }
 
@@ -136,7 +138,6 @@ impl<'a> Plan<'a> {
             limit,
             pool,
             order: None,
-            by_seed: false,
             configurations: None,
             lists: &NO_LISTS,
             heard,
@@ -203,19 +204,17 @@ pub(crate) enum Ended {
     Interrupted,
 }
 
-/// What came of keeping a finding.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Kept {
-    /// CPU seconds of solvers that it took.
-    pub seconds: f64,
-    /// A failure of this program itself on the way.
-    pub internal_error: Option<InternalError>,
-}
-
 /// Who keeps what a hunt finds.
 pub(crate) trait Keeper<E> {
-    /// Keeps a finding of the script at hand; minimising may take what is `left` of the budget.
-    fn keep(&mut self, found: Found, left: Option<Duration>) -> Result<Kept, E>;
+    /// Keeps a finding, and counts what that has cost in `tally`. If `is_counted` is false, a hunt
+    /// that goes on finds it again.
+    fn keep(
+        &mut self,
+        found: Found,
+        is_counted: bool,
+        tally: &mut Tally,
+        left: Option<Duration>,
+    ) -> Result<(), E>;
 
     /// All that was kept so far is counted in `state`. What was kept after the last call is found
     /// again by a hunt that goes on from there.

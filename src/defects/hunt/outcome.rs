@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 use super::likeness::Likeness;
+use super::origin::Origin;
 use super::{Ended, Position, Tally};
 use crate::defects::oracle::correctness::{FindingKind, program};
 use msf_support::markdown::Table;
@@ -30,6 +31,8 @@ pub(crate) mod names {
     pub(crate) const TABLES: &str = "tables.md";
     /// A defect's script as it was found.
     pub(crate) const SCRIPT: &str = "instance.smt2";
+    /// An assignment that satisfies a defect's smallest script.
+    pub(crate) const ASSIGNMENT: &str = "assignment.smt2";
     /// A defect's smallest script.
     pub(crate) const REDUCED: &str = "reduced.smt2";
 }
@@ -134,6 +137,12 @@ pub(crate) struct Defect {
     /// Why the smallest script is no smaller, where that is not for want of a smaller one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub size_note: Option<String>,
+    /// Its first bad release and its cure.
+    #[serde(flatten)]
+    pub origin: Origin,
+    /// The telling operators of a crash's smallest script. The likeness has those of other kinds.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub operators: BTreeSet<String>,
 }
 
 impl Outcome {
@@ -169,9 +178,16 @@ impl Outcome {
             lines: 1,
             bytes_before: 20,
             size_note: None,
+            origin: Origin::default(),
+            operators: BTreeSet::new(),
         };
         let tally = Tally { scripts, solver_seconds, ..Tally::default() };
         Outcome { complete: true, tally, defects: vec![defect], ..Outcome::default() }
+    }
+
+    pub(crate) fn is_shown_by(&self, defect: &Defect, seed: &str) -> bool {
+        defect.seed == seed
+            || self.seen.iter().any(|it| it.defect == defect.number && it.seed == seed)
     }
 
     /// The first defect that was found as one of this kind, or is one.
@@ -323,6 +339,17 @@ impl Outcome {
 }
 
 impl Defect {
+    /// Its line of progress.
+    pub(crate) fn describe(&self) -> String {
+        let note = self.size_note.as_ref().map(|note| format!(" ({note})")).unwrap_or_default();
+        format!("{}: {}; {} bytes{note}", self.number, self.because, self.bytes)
+    }
+
+    /// Who is wrong and why, with its origin.
+    pub(crate) fn explain(&self) -> String {
+        [vec![self.because.clone()], self.origin.describe()].concat().join("; ")
+    }
+
     /// Whether it proves one of the solvers with these labels wrong.
     pub(crate) fn accuses_one_of(&self, labels: &[String]) -> bool {
         self.kind.is_wrong() && self.solvers.iter().any(|it| labels.contains(it))

@@ -4,11 +4,17 @@ use std::fmt::Write;
 
 use super::Found;
 use crate::defects::oracle::correctness::{Finding, FindingKind};
+use crate::defects::oracle::suspicion::Grown;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::defects::oracle::worth::ModelVerdict;
+use crate::defects::reports::growth::PROGRAM;
 use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::template::EXAMPLE_SIZE;
 use msf_solvers::solver::answer::Answer;
 use msf_support::markdown::{Table, fenced, plain, plain_cell};
+
+/// An issue on GitHub has at most 65,536 characters.
+const MOST_SHOWN: usize = 50_000;
 
 /// The texts that a finding's page shows.
 #[derive(Clone, Copy, Debug)]
@@ -25,6 +31,16 @@ pub(crate) struct Texts<'a> {
     pub testimonies: &'a [Testimony],
     /// What the solvers said when the finding was seen, if they do not say it again.
     pub seen: Option<&'a [Testimony]>,
+    pub remarks: Remarks<'a>,
+}
+
+/// What the examination of a finding adds to its page.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Remarks<'a> {
+    /// The template of the script, if the finding needs its size.
+    pub grown: Option<&'a Grown>,
+    /// Clauses on its first bad release and its cure.
+    pub origin: &'a [String],
     /// Why the script is no smaller, where that is not for want of a smaller one.
     pub size_note: Option<&'a str>,
     /// Whether its seed is one of our generators. The name of a user's file is private.
@@ -35,7 +51,7 @@ pub(crate) struct Texts<'a> {
 pub(crate) fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     let finding = texts.finding;
     let mut case = found.case.clone();
-    if !texts.is_generated {
+    if !texts.remarks.is_generated {
         "a seed".clone_into(&mut case.seed);
     }
 
@@ -55,10 +71,14 @@ pub(crate) fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     for line in case.against_status(&found.testimonies) {
         let _ = writeln!(page, "{}.\n", plain(&line));
     }
-    if let Some(note) = texts.size_note {
+    for clause in texts.remarks.origin {
+        let _ = writeln!(page, "- {}", plain(clause));
+    }
+    page.extend(texts.remarks.origin.first().map(|_| '\n'));
+    if let Some(note) = texts.remarks.size_note {
         let _ = writeln!(page, "The script is {note}.\n");
     }
-    let _ = writeln!(page, "## Script\n\n{}", fenced("smt2", texts.script));
+    let _ = writeln!(page, "## Script\n\n{}", show_script(texts));
     if !texts.assignment.is_empty() {
         let _ =
             writeln!(page, "This assignment satisfies it:\n\n{}", fenced("smt2", texts.assignment));
@@ -103,6 +123,22 @@ pub(crate) fn markdown(found: &Found, texts: &Texts<'_>) -> String {
         );
     }
     page
+}
+
+fn show_script(texts: &Texts<'_>) -> String {
+    match texts.remarks.grown {
+        Some(Grown { template, size }) => format!(
+            "The finding needs a large script. This is that script at n = {EXAMPLE_SIZE}, where n \
+             is {}:\n\n{}\n`python3 {PROGRAM} {size}` prints the one that shows it:\n\n{}",
+            template.measure(),
+            fenced("smt2", &template.text(EXAMPLE_SIZE).unwrap_or_default()),
+            fenced("python", &template.python())
+        ),
+        None if texts.script.len() > MOST_SHOWN => {
+            format!("It has {} bytes, which are too many for an issue.\n", texts.script.len())
+        }
+        None => fenced("smt2", texts.script),
+    }
 }
 
 /// A table of what the solvers say.

@@ -66,8 +66,15 @@ impl<'a> Shown<'a> {
         for truth in truths {
             let (accusations, further) = check.accusations(script, truth, &testimonies)?;
             *seconds += further;
-            let mut findings =
-                accusations.into_iter().filter(|it| it.alone.is_none()).map(|it| it.finding);
+            let mut findings: Vec<Finding> = accusations
+                .into_iter()
+                .filter(|it| it.alone.is_none())
+                .map(|it| it.finding)
+                .collect();
+            if found.finding.kind == FindingKind::Error {
+                findings = check.find_errors(script, &testimonies, seconds)?;
+            }
+            let mut findings = findings.into_iter();
             if let Some(finding) =
                 findings.find(|it| found.finding.is_like(it) && !crashed_once(it, &testimonies))
             {
@@ -94,6 +101,10 @@ impl<'a> Shown<'a> {
 
     pub(crate) fn finding(&self) -> &Finding {
         &self.finding
+    }
+
+    pub(super) fn testimonies(&self) -> &[Testimony] {
+        &self.testimonies
     }
 
     /// Whether it did not show when all were asked again.

@@ -8,12 +8,15 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::Truth;
 use crate::defects::oracle::model::{as_judged, is_question};
 use crate::defects::oracle::queries::NO_QUERY;
+use crate::defects::oracle::suspicion::Grown;
 use crate::defects::oracle::worth::{ModelVerdict, worth};
 use msf_smt::operator::declarations::is_status;
 use msf_smt::operator::storm::assignment::Assignments;
 use msf_smt::operator::storm::{Bounds, Pools, has_fragments, prepared, scripts_for};
 use msf_smt::semantics::evaluate::Limits;
 use msf_smt::semantics::interpretation::Interpretation;
+use msf_smt::semantics::model;
+use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_support::random::{FuzzRng, chance, rng_for};
 
@@ -37,6 +40,11 @@ pub(crate) struct Case {
     satisfied: bool,
     /// Whether the script's own options and tactics are part of the test.
     pub(super) tests_options: bool,
+    /// Whether an error during solving is a finding. Generated scripts often use what a solver does
+    /// not support, and it may say so only then.
+    pub(crate) seeks_errors: bool,
+    /// The template that the script is one size of, if that is known.
+    pub(crate) grown: Option<Grown>,
 }
 
 impl Case {
@@ -51,7 +59,25 @@ impl Case {
             seconds: 0.0,
             satisfied: true,
             tests_options: false,
+            seeks_errors: false,
+            grown: None,
         }
+    }
+
+    /// A script as somebody has written it; `None` if it has no query.
+    pub(crate) fn unchanged(name: String, script: &Script) -> Option<Case> {
+        let open = Case::open(name, 1, as_judged(script)?);
+        Some(Case { status: status_of(script), tests_options: true, ..open })
+    }
+
+    /// The same case with another script. A printed assignment counts only if it satisfies that.
+    pub(super) fn move_to(&self, script: &Script, assignment: Option<&str>) -> Case {
+        let case = Case { grown: None, assignment: None, ..self.with_script(script.clone()) };
+        let values = assignment.and_then(|it| model::read(it, "", script, Dialect::SmtLib26).ok());
+        let holds =
+            |it: &Interpretation| worth(script, it, Limits::SMALL) == ModelVerdict::Satisfies;
+
+        Case { assignment: values.filter(holds), status: None, ..case }
     }
 
     /// A script that an assignment satisfies; that is made sure of.
@@ -145,10 +171,8 @@ impl Source for Themselves<'_> {
         }
         let script = self.seeds.read(seed)?;
         let name = self.seeds.name(seed);
-        let judged =
-            as_judged(&script).ok_or_else(|| Unusable::Unfit(format!("{name} {NO_QUERY}")))?;
-        let open = Case::open(name, 1, judged);
-        Ok(Some(vec![Case { status: status_of(&script), tests_options: true, ..open }]))
+        let unfit = Unusable::Unfit(format!("{name} {NO_QUERY}"));
+        Ok(Some(vec![Case::unchanged(name, &script).ok_or(unfit)?]))
     }
 }
 

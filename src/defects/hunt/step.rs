@@ -154,9 +154,9 @@ impl<'a> Counting<'a> {
             }
             Some(Ok(Err(error))) => return Err(error.into()),
             _ if !self.counts => return Ok(()),
-            Some(Ok(Ok(heard))) => state.tally.count(case, &heard, self.plan.by_seed),
+            Some(Ok(Ok(heard))) => state.tally.count(case, &heard),
             Some(Err(message)) => {
-                state.tally.note(case, self.plan.by_seed);
+                state.tally.note(case);
                 state.tally.internal_errors.push(InternalError::on(case, message));
             }
         }
@@ -172,14 +172,14 @@ impl<'a> Counting<'a> {
         state: &mut State,
         keeper: &mut dyn Keeper<E>,
     ) -> Result<(), E> {
-        let Plan { until, by_seed, lists, .. } = *self.plan;
+        let Plan { until, lists, .. } = *self.plan;
         if self.counts {
             // What comes now may not come to be counted.
             keeper.settle(state)?;
         }
 
         let mut tally = state.tally.clone();
-        tally.count(case, &heard, by_seed);
+        tally.count(case, &heard);
         for found in heard.found {
             if let Some(text) = lists.known(&found) {
                 *tally.known.entry(text.to_owned()).or_default() += 1;
@@ -189,11 +189,10 @@ impl<'a> Counting<'a> {
             let kind = found.finding.kind;
             tally.accuse(&found.finding);
             let left = if self.counts { self.allowance.left() } else { Some(Duration::ZERO) };
-            let kept = keeper.keep(found, left)?;
+            let before = tally.minimising_seconds;
+            keeper.keep(found, self.counts, &mut tally, left)?;
 
-            self.allowance.charge(kept.seconds);
-            tally.minimising_seconds += kept.seconds;
-            tally.internal_errors.extend(kept.internal_error);
+            self.allowance.charge(tally.minimising_seconds - before);
             if until == Some(kind) {
                 break;
             }

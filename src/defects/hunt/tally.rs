@@ -28,7 +28,7 @@ pub(crate) struct Tally {
     /// Scripts that were made and asked about.
     #[serde(rename = "instances")]
     pub scripts: u64,
-    /// The same by seed, where a hunt keeps that ([`Plan::by_seed`](super::Plan::by_seed)).
+    /// The suspects among them, by name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub asked: BTreeMap<String, u64>,
     /// Of these, scripts whose assignment does not satisfy them: a fault of ours. Always 0.
@@ -127,6 +127,37 @@ impl Tally {
             .unwrap_or(Duration::MAX)
     }
 
+    /// Adds what a check of one suspect has counted.
+    pub(crate) fn add(&mut self, other: Tally) {
+        fn sum<K: Ord>(counts: &mut BTreeMap<K, u64>, others: BTreeMap<K, u64>) {
+            others.into_iter().for_each(|(key, count)| *counts.entry(key).or_default() += count);
+        }
+        fn sum_each<K: Ord>(counts: &mut BySolver<K>, others: BySolver<K>) {
+            others.into_iter().for_each(|(key, it)| sum(counts.entry(key).or_default(), it));
+        }
+        type BySolver<K> = BTreeMap<String, BTreeMap<K, u64>>;
+
+        self.scripts += other.scripts;
+        self.judged += other.judged;
+        self.refused += other.refused;
+        self.excused += other.excused;
+        self.solver_seconds += other.solver_seconds;
+        self.minimising_seconds += other.minimising_seconds;
+
+        sum(&mut self.asked, other.asked);
+        sum(&mut self.findings, other.findings);
+        sum_each(&mut self.answers, other.answers);
+        sum_each(&mut self.logics, other.logics);
+        sum_each(&mut self.accused, other.accused);
+
+        for (solver, Refusals { count, words }) in other.refusals {
+            let refusals = self.refusals.entry(solver).or_default();
+            *refusals = Refusals { count: refusals.count + count, words };
+        }
+        self.against_status.extend(other.against_status);
+        self.internal_errors.extend(other.internal_errors);
+    }
+
     /// Why the first seeds that give nothing do not, a line each, and how many more there are.
     pub(crate) fn reasons(&self) -> String {
         let mut lines: Vec<String> =
@@ -155,12 +186,9 @@ impl Tally {
     }
 
     /// Counts a script that was asked about, whatever came of it.
-    pub(super) fn note(&mut self, case: &Case, by_seed: bool) {
+    pub(super) fn note(&mut self, case: &Case) {
         self.scripts += 1;
         self.solver_seconds += case.seconds;
-        if by_seed {
-            *self.asked.entry(case.seed.clone()).or_default() += 1;
-        }
         self.unsatisfied += u64::from(!case.is_satisfied());
     }
 
@@ -187,8 +215,8 @@ impl Tally {
     }
 
     /// Counts a script, and what was said of it.
-    pub(super) fn count(&mut self, case: &Case, heard: &Heard, by_seed: bool) {
-        self.note(case, by_seed);
+    pub(super) fn count(&mut self, case: &Case, heard: &Heard) {
+        self.note(case);
         self.excused += heard.excused;
         self.solver_seconds += heard.seconds;
         for testimony in &heard.testimonies {

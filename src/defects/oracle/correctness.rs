@@ -43,6 +43,8 @@ pub(crate) enum FindingKind {
     Disagreement,
     /// `unknown` in a logic that is decidable.
     Incompleteness,
+    /// An error during solving, on a user's script that another solver answers.
+    Error,
 }
 
 impl FindingKind {
@@ -55,13 +57,17 @@ impl FindingKind {
             FindingKind::Crash => "crash",
             FindingKind::Disagreement => "disagreement",
             FindingKind::Incompleteness => "incompleteness",
+            FindingKind::Error => "error",
         }
     }
 
     /// Whether a solver is wrong for certain: not where nothing tells which of two it is, nor where
     /// one gives up.
     pub(crate) fn is_wrong(self) -> bool {
-        !matches!(self, FindingKind::Disagreement | FindingKind::Incompleteness)
+        !matches!(
+            self,
+            FindingKind::Disagreement | FindingKind::Incompleteness | FindingKind::Error
+        )
     }
 }
 
@@ -292,6 +298,11 @@ fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
     })
 }
 
+/// The releases and configurations of one solver share their mistakes, so they count once.
+fn count_witnesses(solvers: &[String]) -> usize {
+    solvers.iter().map(|it| it.split(['@', ' ']).next()).collect::<BTreeSet<_>>().len()
+}
+
 /// Solvers that contradict each other although nothing speaks against the models of those that say
 /// `sat`.
 fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
@@ -314,7 +325,7 @@ fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
             side.iter().map(|each| each.solver.clone()).collect::<Vec<String>>()
         };
         let (sat, unsat) = (names(&sat), names(&unsat));
-        let solvers = match sat.len().cmp(&unsat.len()) {
+        let solvers = match count_witnesses(&sat).cmp(&count_witnesses(&unsat)) {
             std::cmp::Ordering::Less => sat.clone(),
             std::cmp::Ordering::Greater => unsat.clone(),
             std::cmp::Ordering::Equal => [sat.clone(), unsat.clone()].concat(),

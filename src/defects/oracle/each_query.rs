@@ -6,12 +6,13 @@ use std::time::Duration;
 use super::OracleError;
 use super::caveats::Caveat;
 use super::correctness::{Finding, FindingKind, Truth, judge};
-use super::model::{asking_for_model, lists_optima, without_own_options};
-use super::prover::Prover;
+use super::model::{asking_for_model, lists_optima, negate_under, without_own_options};
+use super::prover::{Prover, Question};
 use super::queries::{alone, to_query};
 use super::testimony::Testimony;
 use super::worth::ModelVerdict;
 use msf_smt::smtlib::script::{Command, Script};
+use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
 /// Queries of one script that are asked again. Contradictions come first.
@@ -81,11 +82,13 @@ impl AnswerCheck<'_> {
             let saying = |answer| said.iter().filter(move |it| says(it, query, answer));
             if let Some(proof) = again.iter().find(|it| it.verdict == ModelVerdict::Satisfies) {
                 let place = to_query(query, script.queries().count());
-                all.extend(saying("unsat").map(|it| Accusation {
-                    finding: wrong_unsat(&it.solver, &place, proof),
-                    query: Some(query),
-                    alone: None,
-                }));
+                let why = format!(
+                    "a model satisfies every assertion in force; {} finds that model when it is \
+                     asked this query alone",
+                    proof.solver
+                );
+                let accuse = |it: &Testimony| wrong_unsat(&it.solver, query, &place, &why, proof);
+                all.extend(saying("unsat").map(accuse));
             } else if asking_for_model(script).is_none() {
                 let is_wrong_sat = |it: &Finding| {
                     it.kind == FindingKind::SolutionUnsoundness
@@ -101,6 +104,9 @@ impl AnswerCheck<'_> {
                 }
             }
         }
+        if !is_proved && all.is_empty() && is_disputed(said, 0) {
+            all.extend(self.accuse_by_checked_model(script, said, &mut seconds)?);
+        }
         let first_disputed = (0..script.queries().count()).find(|&query| is_disputed(said, query));
         let is_settled = all.iter().any(|it| it.query == first_disputed);
         let open = findings
@@ -108,6 +114,44 @@ impl AnswerCheck<'_> {
             .filter(|finding| !(is_settled && finding.kind == FindingKind::Disagreement));
         all.extend(open.map(|finding| Accusation { finding, query: None, alone: None }));
         Ok((all, seconds))
+    }
+
+    /// Our evaluator decides few quantifiers, so the other solvers check such a model. It holds if
+    /// one refutes the negated script under it, and none finds a counterexample.
+    fn accuse_by_checked_model(
+        self,
+        script: &Script,
+        said: &[Testimony],
+        seconds: &mut f64,
+    ) -> Result<Vec<Accusation>, OracleError> {
+        let is_open = |it: &Testimony| !it.model.is_empty() && !it.model_is_wrong();
+        let holder = self.provers.iter().zip(said).find(|(_, it)| is_open(it));
+        let Some((prover, holder)) = holder else { return Ok(Vec::new()) };
+        let Some(negated) = negate_under(&holder.model, script, prover.dialect()) else {
+            return Ok(Vec::new());
+        };
+
+        let mut checkers = Vec::new();
+        for other in self.provers.iter().filter(|it| it.name() != holder.solver) {
+            let timed = other.ask(&Question::new(&negated, self.limit), self.interrupt)?.timed;
+            *seconds += timed.cpu_seconds;
+            match timed.answer {
+                Answer::Sat => return Ok(Vec::new()),
+                Answer::Unsat => checkers.push(other.name()),
+                _ => {}
+            }
+        }
+
+        let accuse = |wrong: &Testimony| {
+            let proof = format!(
+                "{}'s model satisfies every assertion (checked by {})",
+                holder.solver,
+                checkers.join(", ")
+            );
+            wrong_unsat(&wrong.solver, 0, "", &proof, holder)
+        };
+        let wrong = said.iter().filter(|it| says(it, 0, "unsat") && !checkers.is_empty());
+        Ok(wrong.map(accuse).collect())
     }
 }
 
@@ -117,17 +161,21 @@ pub(crate) fn plain_query(script: &Script, query: usize) -> Script {
     without_own_options(&single).unwrap_or(single)
 }
 
-fn wrong_unsat(solver: &str, place: &str, proof: &Testimony) -> Finding {
-    Finding {
+/// `place` names the query, and `holder` has the model.
+fn wrong_unsat(
+    solver: &str,
+    query: usize,
+    place: &str,
+    why: &str,
+    holder: &Testimony,
+) -> Accusation {
+    let finding = Finding {
         kind: FindingKind::RefutationUnsoundness,
         solvers: vec![solver.to_owned()],
-        because: format!(
-            "{solver} answers unsat{place}, but a model satisfies every assertion in force; {} \
-             gives it for a plain check-sat",
-            proof.solver
-        ),
-        evidence: proof.model.lines().map(str::to_owned).collect(),
-    }
+        because: format!("{solver} answers unsat{place}, but {why}"),
+        evidence: holder.model.lines().map(str::to_owned).collect(),
+    };
+    Accusation { finding, query: Some(query), alone: None }
 }
 
 fn says(testimony: &Testimony, query: usize, answer: &str) -> bool {

@@ -25,6 +25,7 @@ pub(crate) use thresholds::{Source, Thresholds};
 use super::OracleError;
 use super::forms::Form;
 use super::prover::{Prover, Question, Reply};
+use super::suspicion::Subject;
 use meter::Meter;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::runtime::ran_out;
@@ -112,10 +113,12 @@ impl<'a> Judge<'a> {
     pub(crate) fn ask(self, prover: &dyn Prover, question: &Question<'_>) -> Result<Reply> {
         let reply = prover.ask(question, self.interrupt)?;
         if let Some((meter, target)) = self.meter {
-            meter.add(
-                &reply.timed,
-                prover.name() == target && ran_out(&reply.timed, question.limit),
-            );
+            let is_target = prover.name() == target;
+            meter.add(&reply.timed, is_target && ran_out(&reply.timed, question.limit));
+
+            let digest = || digest_script(question.script);
+            let subject = || Subject::Script(question.script.compacted());
+            meter.lookout.note(is_target, &reply.timed.answer, digest, subject);
         }
         Ok(reply)
     }

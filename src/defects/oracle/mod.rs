@@ -6,6 +6,7 @@ pub(crate) mod candidate;
 pub(crate) mod caveats;
 pub(crate) mod comparison;
 pub(crate) mod correctness;
+pub(crate) mod errors;
 pub(crate) mod evidence;
 pub(crate) mod forms;
 pub(crate) mod judge;

@@ -5,6 +5,7 @@ use super::all_commands::{blocks_models, computes};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::expression::expression_length;
 use msf_smt::smtlib::parser::{self, ParseOptions};
+use msf_smt::smtlib::printer::print_term;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
 use msf_solvers::solver::profile::ModelQuestion;
@@ -310,6 +311,36 @@ fn single_question(script: &Script) -> Script {
     single.commands.retain(|command| !is_question(command) && !is_option_of_solver(command));
     single.commands.push(Command::CheckSat);
     single
+}
+
+/// The script that is `unsat` if a printed model satisfies `script`: it has the model's definitions
+/// in place of the declarations, and negates the assertions.
+pub(super) fn negate_under(model: &str, script: &Script, dialect: Dialect) -> Option<Script> {
+    let mut definitions = std::collections::HashMap::new();
+    for text in children(model)? {
+        if let Some(["define-fun", name, ..]) = children(text).as_deref() {
+            definitions.insert(name.trim_matches('|'), Command::Other(Symbol::new(text)));
+        }
+    }
+
+    let mut negated = single_question(script);
+    negated.remove_logic();
+    negated.commands.retain(|it| !matches!(it, Command::Assert(_) | Command::CheckSat));
+    for command in &mut negated.commands {
+        if let Command::Declare(declared) = command
+            && let Some(definition) = definitions.remove(declared.name.as_str())
+        {
+            *command = definition;
+        }
+    }
+
+    let assertions = script.assertions().map(|it| print_term(&script.terms, it, dialect).ok());
+    let assertions = assertions.collect::<Option<Vec<_>>>()?.join(" ");
+    let text = negated.to_text(dialect).ok()?;
+    let text = format!("{text}(assert (not (and true {assertions})))(check-sat)");
+
+    let options = ParseOptions { dialect: Some(dialect) };
+    parser::parse(&text, "model", &options).ok().filter(|_| !has_unknown_meaning(script))
 }
 
 impl Model {

@@ -56,6 +56,10 @@ const CVC5: &[Procedure] = &[
     Procedure("--decision=internal", WholeSolver, ALL),
 ];
 
+/// The transformations that Z3 applies to Horn clauses before it solves them.
+pub(crate) const Z3_HORN: [&str; 3] =
+    ["fp.xform.slice=false", "fp.xform.inline_linear=false", "fp.xform.inline_eager=false"];
+
 /// A part of the names of a pass's functions, and the option that turns it off.
 const Z3_PASSES: &[(&str, &str)] = &[
     ("solve_eqs", "smt.solve_eqs=false"),

@@ -192,6 +192,11 @@ pub(crate) trait Prover: fmt::Debug + Sync {
         None
     }
 
+    /// The same with further options, which blanks separate.
+    fn with_options(&self, _options: &str) -> Option<Box<dyn Prover>> {
+        None
+    }
+
     /// The same in the mode that its maintainers want defects confirmed in, if it has one.
     fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {
         None

@@ -70,6 +70,10 @@ impl References {
         if let Reference::Solver(first) = &self.all[0] { Some(first.solver()) } else { None }
     }
 
+    pub(crate) fn solvers(&self) -> impl Iterator<Item = &dyn Prover> {
+        self.all.iter().filter(|it| matches!(it, Reference::Solver(_))).map(Reference::prover)
+    }
+
     /// The reference of this name; the first one if there is none.
     pub(crate) fn named(&self, name: &str) -> &Reference {
         self.all.iter().find(|each| each.prover().name() == name).unwrap_or(&self.all[0])
@@ -128,9 +132,8 @@ impl References {
         question: &Question<'_>,
         interrupt: &Interrupt,
     ) -> Result<f64, OracleError> {
-        let mut solvers = self.all.iter().filter(|each| matches!(each, Reference::Solver(_)));
-        solvers.try_fold(0.0, |most: f64, each| {
-            Ok(most.max(each.prover().ask(question, interrupt)?.timed.cpu_seconds))
+        self.solvers().try_fold(0.0, |most: f64, each| {
+            Ok(most.max(each.ask(question, interrupt)?.timed.cpu_seconds))
         })
     }
 

@@ -1,10 +1,14 @@
 //! Suspicion of a wrong answer, from the runs that an evaluation makes anyway: who is wrong is for
 //! a hunt to find out.
 
+use std::collections::HashMap;
 use std::fmt;
 
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
+use msf_smt::smtlib::script::Script;
+use msf_smt::template::Template;
 use msf_solvers::solver::answer::Answer;
 
 /// Why a script is worth a hunt, the strongest reason first.
@@ -53,6 +57,73 @@ impl fmt::Display for Suspicion {
     }
 }
 
+/// A template at one size.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Grown {
+    pub(crate) template: Template,
+    pub(crate) size: u32,
+}
+
+impl Grown {
+    pub(crate) fn script(&self) -> Script {
+        self.template.script(self.size).unwrap_or_default()
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Subject {
+    Script(Script),
+    Grown(Grown),
+}
+
+/// A crash or contradiction in runs that were made for their time.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Incident {
+    pub(crate) subject: Subject,
+    pub(crate) suspicion: Suspicion,
+    /// The names of the target's answer and of the other one. A solver that was not asked has none.
+    pub(crate) results: [String; 2],
+}
+
+/// Keeps the first incident among some runs. Later ones are mostly on relatives of its script.
+#[derive(Debug, Default)]
+pub(crate) struct Lookout {
+    /// The target's answer and another solver's, by the digest of the script.
+    answers: Mutex<HashMap<String, [Option<Answer>; 2]>>,
+    incident: Mutex<Option<Incident>>,
+}
+
+impl Lookout {
+    /// Notes an answer. Most need no digest, and nearly all no subject.
+    pub(crate) fn note(
+        &self,
+        is_target: bool,
+        answer: &Answer,
+        digest: impl FnOnce() -> Option<String>,
+        subject: impl FnOnce() -> Subject,
+    ) {
+        let is_telling = answer.is_solved() || (is_target && matches!(answer, Answer::Crash(_)));
+        let Some(digest) = is_telling.then(digest).flatten() else { return };
+
+        let mut all = self.answers.lock();
+        let answers = all.entry(digest).or_default();
+        answers[usize::from(!is_target)] = Some(answer.clone());
+
+        let suspicion = match &*answers {
+            [Some(Answer::Crash(_)), _] => Suspicion::Crash,
+            [Some(target), Some(other)] if target != other => Suspicion::Contradiction,
+            _ => return,
+        };
+        let results = answers.each_ref().map(|it| it.as_ref().map_or("", Answer::name).to_owned());
+        let incident = || Incident { subject: subject(), suspicion, results };
+        self.incident.lock().get_or_insert_with(incident);
+    }
+
+    pub(crate) fn take_incident(&self) -> Option<Incident> {
+        self.incident.lock().take()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -66,6 +137,27 @@ mod tests {
         let invalid = Answer::InvalidModel(String::new());
         assert_eq!(Suspicion::of(&Answer::Sat, &invalid), Some(Suspicion::InvalidModel));
         assert_eq!(Suspicion::of(&Answer::Sat, &Answer::Timeout), Some(Suspicion::UnseenModel));
+    }
+
+    #[test]
+    fn a_lookout_sees_only_the_targets_crashes_and_contradictions_on_one_script() {
+        let watch = |runs: &[(bool, Answer, &str)]| {
+            let lookout = Lookout::default();
+            for (is_target, answer, script) in runs {
+                let digest = || Some((*script).to_owned());
+                lookout.note(*is_target, answer, digest, || Subject::Script(Script::new()));
+            }
+            lookout.take_incident().map(|it| it.suspicion)
+        };
+        let crash = || Answer::Crash(String::new());
+
+        assert_eq!(watch(&[(true, crash(), "a")]), Some(Suspicion::Crash));
+        assert_eq!(watch(&[(false, crash(), "a"), (true, Answer::Sat, "a")]), None);
+        assert_eq!(watch(&[(true, Answer::Sat, "a"), (false, Answer::Unsat, "b")]), None);
+        assert_eq!(
+            watch(&[(false, Answer::Unsat, "a"), (true, Answer::Sat, "a")]),
+            Some(Suspicion::Contradiction)
+        );
     }
 
     #[test]

@@ -185,6 +185,11 @@ impl Testimony {
         }
     }
 
+    /// Its answers, whether its model is wrong, and whether it crashes.
+    pub(crate) fn symptom(&self) -> (&[String], bool, bool) {
+        (&self.answers, self.model_is_wrong(), self.crash().is_some())
+    }
+
     /// CPU seconds of all runs.
     pub(crate) fn seconds(&self) -> f64 {
         self.timed.cpu_seconds + self.check_seconds

@@ -33,7 +33,7 @@ pub(crate) struct List {
     /// Why each defect that had a number is no longer listed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) withdrawn: BTreeMap<u32, String>,
-    /// What the hunts of merged runs have found, each once.
+    /// The wrong results that it has met, and those of merged runs, each once.
     pub(crate) findings: Vec<Finding>,
     /// Their suspect answers that are neither checked nor probably a repetition.
     pub(crate) unchecked_suspects: usize,
@@ -56,6 +56,9 @@ pub(crate) struct Finding {
     pub(crate) folder: String,
     /// How many of the runs have found it.
     pub(crate) runs: usize,
+    /// Whether this triage has proved the target wrong by it.
+    #[serde(skip)]
+    pub(crate) fails_check: bool,
 }
 
 /// What the text of an issue says of the target.
@@ -202,6 +205,12 @@ impl List {
     fn heading(&self) -> String {
         let (confirmed, all, scripts) =
             (self.confirmed(), self.defects.len(), counted(self.scripts, "script"));
+        if all == 0 && !self.findings.is_empty() {
+            return format!(
+                "{} in {scripts}, and no slow defect",
+                counted(self.findings.len(), "finding")
+            );
+        }
         if all == 0 {
             return format!("No distinct defect in {scripts}");
         }

@@ -25,7 +25,7 @@ pub(crate) struct Ended {
 impl Store {
     /// The jobs that running steps have taken.
     pub(crate) fn busy_jobs(&self) -> usize {
-        self.running.len()
+        self.running.len() + usize::from(self.answers.is_running)
     }
 
     /// Whether the plan allows a step that is neither done nor running.
@@ -46,12 +46,16 @@ impl Store {
         while begun.len() < free
             && let Some((step, id)) = self.choose_step(examiner, plan)
         {
-            self.fix_ids(step);
-            self.running.insert(id, step);
-            begun.push(id);
+            if let Step::Hear(_) = step {
+                self.answers.is_running = true;
+            } else {
+                self.fix_ids(step);
+                self.running.insert(id, step);
+            }
+            begun.push((step, id));
         }
 
-        begun.into_iter().map(|id| Task::new(self, plan, id)).collect()
+        begun.into_iter().map(|(step, id)| Task::new(self, plan, step, id)).collect()
     }
 
     /// A new candidate may be sorted in before earlier ones until an expense or a fact is stored.
@@ -90,7 +94,7 @@ impl Store {
                             });
                         }
                     }
-                    if self.running.is_empty() {
+                    if self.busy_jobs() == 0 {
                         return Ok(());
                     }
 

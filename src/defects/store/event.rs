@@ -7,6 +7,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::anonymous::Anonymised;
+use super::answers::AnswerFact;
 use super::candidates::{Candidate, Folder};
 use super::clues::Clues;
 use super::signature::Signature;
@@ -24,7 +25,7 @@ use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
 use crate::defects::reports::{Conditions, Culprit, Diagnosis, Doubt, Evidence, Onset};
 use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::smtlib::parser::{ParseOptions, parse, parse_keeping, parse_lenient};
+use msf_smt::smtlib::parser::{ParseError, ParseOptions, parse, parse_keeping, parse_lenient};
 use msf_smt::smtlib::printer::PrintError;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
@@ -38,6 +39,8 @@ pub(crate) enum Event {
     Candidate(u32, Box<Candidate>),
     /// A fact about the candidate with this id. A later fact replaces an earlier one of its kind.
     Fact(usize, Fact),
+    /// A fact about suspects or findings.
+    Answer(AnswerFact),
     Spent(Expense),
     /// The same for a step on a template.
     SpentOnTemplate(Expense),
@@ -94,6 +97,14 @@ impl Setting {
 pub(crate) struct Stored(pub(crate) Script);
 
 impl Stored {
+    pub(super) fn read(text: &str, dialect: Dialect) -> Result<Self, ParseError> {
+        let options = ParseOptions { dialect: Some(dialect) };
+        let script = parse(text, "its script", &options)
+            .or_else(|_| parse_lenient(text, "its script", &options))
+            .or_else(|_| parse_keeping(text, "its script", options).map(|(script, _)| script));
+        script.map(Stored)
+    }
+
     /// Fails if the script declares the name of an operator that it also uses.
     pub(super) fn print(&self) -> Result<String, PrintError> {
         self.0.to_text(Dialect::SmtLib26)
@@ -110,13 +121,7 @@ impl Serialize for Stored {
 impl<'de> Deserialize<'de> for Stored {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
-        let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
-
-        let script = parse(&text, "its script", &options)
-            .or_else(|_| parse_lenient(&text, "its script", &options));
-        let script = script
-            .or_else(|_| parse_keeping(&text, "its script", options).map(|(script, _)| script));
-        script.map(Stored).map_err(serde::de::Error::custom)
+        Stored::read(&text, Dialect::SmtLib26).map_err(serde::de::Error::custom)
     }
 }
 

@@ -12,6 +12,7 @@ use super::steps::Step;
 use crate::defects::explain::Frames;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
+use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::{OracleError, no_thread};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::Evidence;
@@ -70,6 +71,17 @@ pub(crate) struct Runs<'a> {
     pub(crate) known: &'a [RunRow],
     /// Receives each new one.
     pub(crate) on_run: &'a (dyn Fn(&RunRow) + Sync),
+}
+
+#[derive(Default)]
+pub(crate) struct Panel<'a> {
+    /// The target, the references and the helpers.
+    pub(super) provers: Vec<&'a dyn Prover>,
+    /// The names of those that only verify answers.
+    pub(super) helpers: Vec<&'a str>,
+    /// Earlier releases of the target, the oldest first.
+    pub(super) releases: Vec<&'a dyn Prover>,
+    pub(super) limit: Duration,
 }
 
 /// Runs solvers for the steps: a [`Session`](super::Session), or a test's script of their results.
@@ -169,6 +181,11 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         _work: &mut Work<'_>,
     ) -> Result<(), Error> {
         Ok(())
+    }
+
+    /// The solvers that are asked about a suspect.
+    fn panel(&self) -> Panel<'_> {
+        Panel::default()
     }
 
     /// The stacks in a stack sampler's text.
@@ -286,6 +303,7 @@ impl<'a> Work<'a> {
             Step::Generalise => examiner.learn_pattern(entry, self)?,
             Step::Locate => examiner.locate(entry, self)?,
             Step::Explain => examiner.explain(entry, self)?,
+            Step::Hear(_) => None,
         };
         self.facts.extend(fact);
         Ok(())

@@ -44,6 +44,10 @@ impl Pending<'_> {
     /// The most useful candidate that can take this step now, with that step or the narrowing
     /// that must precede it.
     pub(super) fn next_for(&self, step: Step) -> Option<(Step, usize)> {
+        if let Step::Hear(hearing) = step {
+            return self.store.answers.next_for(hearing).map(|position| (step, position));
+        }
+
         let mut ids = self.waiting_for(step);
         ids.retain(|&id| self.can_begin(step, id));
 
@@ -86,8 +90,8 @@ impl Pending<'_> {
             Step::Check(uncertainty) => {
                 self.most_unusual(|it| self.uncertainty_of(it) == Some(uncertainty))
             }
-            // It only precedes other steps: see `next_for`.
-            Step::Narrow => Vec::new(),
+            // `next_for` has these.
+            Step::Narrow | Step::Hear(_) => Vec::new(),
             Step::Reduce(occasion) => self.to_reduce(occasion),
             Step::Confirm => store.causes().filter_map(|cause| self.to_confirm(cause)).collect(),
             Step::Repeat => {

@@ -4,7 +4,7 @@ use super::entry::Entry;
 use super::examine::Examine;
 use super::reuse::ProbableMembers;
 use super::state::Store;
-use super::steps::{Occasion, Step, Uncertainty};
+use super::steps::{Hearing, Occasion, Step, Uncertainty};
 use crate::defects::reports::expenses::Purpose;
 
 /// While a search runs, the steps that mostly repeat what is known, or that lead to a defect that
@@ -13,6 +13,10 @@ const ROUTINE_SHARE: f64 = 0.15;
 /// Uncertain probable causes are checked while all attribution has taken less than this share of
 /// it.
 const CHECK_SHARE: f64 = 0.6;
+/// Most suspects turn out to be right, so they and their findings get only this share of the
+/// search's time, or of the other steps' if those have taken more. Urgent ones get the larger share.
+const ANSWER_SHARE: f64 = 0.1;
+const URGENT_ANSWER_SHARE: f64 = 0.3;
 /// A reduction pauses after so many limits, or this share of what is left of the budget.
 /// It continues once the other causes are confirmed, so that one hard script does not keep them
 /// waiting.
@@ -23,9 +27,13 @@ const REDUCTION_SHARE: f64 = 0.6;
 const DIAGNOSIS_SECONDS: f64 = 300.0;
 
 /// The steps of a plan, the most useful first.
-const PRIORITY: [Step; 17] = [
+const PRIORITY: [Step; 21] = [
     Step::Confirm,
     Step::Locate,
+    Step::Hear(Hearing::Users),
+    Step::Hear(Hearing::Urgent),
+    Step::Hear(Hearing::Paused),
+    Step::Hear(Hearing::Spare),
     Step::Attribute,
     Step::Reduce(Occasion::New),
     Step::Reduce(Occasion::Vague),
@@ -67,6 +75,8 @@ pub(crate) struct Searched {
     pub(crate) confirms: bool,
     /// Whether it completes the reports of its defects.
     pub(crate) reports: bool,
+    /// Whether it checks its suspects.
+    pub(crate) hunts: bool,
     /// Its next generation; `None` if the search is over.
     pub(crate) generation: Option<u32>,
 }
@@ -74,6 +84,8 @@ pub(crate) struct Searched {
 /// How far a triage goes. Each goal includes those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Goal {
+    /// No step on a slow script.
+    Nothing,
     /// The number of defects.
     Counts,
     /// A finished report of each.
@@ -114,6 +126,9 @@ impl Plan {
         let is_allowed = |step: &Step| match step {
             Step::Confirm => confirms,
             Step::Locate => true,
+            Step::Hear(_) => {
+                searched.hunts && generation.is_some() && has_share(store, *step, seconds)
+            }
             Step::Generalise => generalises,
             Step::Attribute | Step::Narrow | Step::Reduce(Occasion::New | Occasion::Promising) => {
                 reduces
@@ -163,12 +178,25 @@ impl Plan {
             if examiner.diagnoses() { DIAGNOSIS_SECONDS } else { longest_reduction(store) };
         let mut steps = order_steps(store, attribution.min(left / 4.0));
         steps.retain(|step| goal.needs(*step) && left > 0.0);
+        steps.sort_by_key(|&step| !has_share(store, step, 0.0));
 
         // A confirmation that the budget will likely stop must not take the time of other steps.
         if left < store.setting().conditions.confirm_limit_seconds {
             steps.sort_by_key(|step| step.purpose() == Purpose::Confirmation);
         }
         Plan { steps, left, generation: u32::MAX, probable: ProbableMembers::Checked }
+    }
+
+    /// Adds the suspects of a run's search, on which the store may spend up to so many CPU seconds.
+    pub(crate) fn with_suspects(mut self, store: &Store, most_seconds: f64) -> Self {
+        if store.answer_seconds() < most_seconds && self.left > 0.0 {
+            let urgent = Step::Hear(Hearing::Urgent);
+            let place = if has_share(store, urgent, 0.0) { 0 } else { self.steps.len() };
+
+            self.steps.insert(place, urgent);
+            self.steps.extend([Hearing::Paused, Hearing::Spare].map(Step::Hear));
+        }
+        self
     }
 
     /// A merge leaves to its runs what has a place in the list already: the probable members, the
@@ -205,12 +233,12 @@ impl Plan {
     /// because a confirmed script is worth more than a small one.
     pub(super) fn most_seconds(&self, store: &Store, step: Step) -> f64 {
         let longest = match step {
-            Step::Reduce(Occasion::Unfinished) => f64::INFINITY,
+            Step::Reduce(Occasion::Unfinished) | Step::Hear(Hearing::Paused) => f64::INFINITY,
             Step::Reduce(Occasion::Doubtful) => longest_reduction(store) / 5.0,
             _ => longest_reduction(store),
         };
 
-        let left = self.left / store.running.len() as f64;
+        let left = self.left / store.busy_jobs() as f64;
         let share = longest.min(REDUCTION_SHARE * left);
         let conditions = &store.setting().conditions;
         let reserve = estimate_confirmation(store);
@@ -244,14 +272,15 @@ impl Goal {
             | Step::Confirm
             | Step::Reduce(
                 Occasion::New | Occasion::Vague | Occasion::RankedLast | Occasion::Doubtful,
-            ) => true,
+            ) => self >= Goal::Counts,
             Step::Locate
+            | Step::Hear(Hearing::Users | Hearing::Paused)
             | Step::Generalise
             | Step::Explain
             | Step::Reduce(Occasion::Promising | Occasion::Unfinished) => self >= Goal::Reports,
             Step::Reduce(Occasion::Retry) => self >= Goal::Retries,
             Step::Repeat | Step::Reduce(Occasion::Example) => self >= Goal::Evidence,
-            Step::Reduce(Occasion::Spare) => false,
+            Step::Reduce(Occasion::Spare) | Step::Hear(Hearing::Urgent | Hearing::Spare) => false,
         }
     }
 }
@@ -264,6 +293,17 @@ fn order_steps(store: &Store, most_attribution: f64) -> Vec<Step> {
         steps.sort_by_key(|step| !step.makes_defect());
     }
     steps
+}
+
+/// Whether a step is within its share, after so many CPU seconds of search. Only those on answers
+/// have one.
+fn has_share(store: &Store, step: Step, searched: f64) -> bool {
+    let share = match step {
+        Step::Hear(Hearing::Urgent) => URGENT_ANSWER_SHARE,
+        Step::Hear(Hearing::Spare | Hearing::Paused) => ANSWER_SHARE,
+        _ => return true,
+    };
+    store.answer_seconds() < share * searched.max(store.seconds())
 }
 
 fn longest_reduction(store: &Store) -> f64 {

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use super::probable_causes::choose_varied;
-use super::{Dismissal, Entry, Fact, Found, Session, Store, Stored, import};
+use super::{Dismissal, Entry, Fact, Found, Session, Source, Store, Stored, Suspect, import};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::storage::{RecordError, names};
@@ -234,9 +234,9 @@ fn forget_unexamined(store: &mut Store) {
 
 /// Without a reference nothing is confirmed, and each cause is a result.
 fn count_results(store: &Store) -> usize {
-    if store.setting().conditions.has_reference() {
-        store.defects().count()
-    } else {
-        store.causes().count()
-    }
+    let has_reference = store.setting().conditions.has_reference();
+    let slow = if has_reference { store.defects().count() } else { store.causes().count() };
+    let is_met = |it: &&Suspect| matches!(it.source, Source::Step(_));
+
+    slow + store.answers.suspects.iter().filter(is_met).count()
 }

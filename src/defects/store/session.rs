@@ -14,9 +14,10 @@ use std::time::Duration;
 use rustc_hash::FxBuildHasher;
 
 use super::analysis::{Analysis, Fit};
+use super::answers::{self, Suspect};
 use super::entry::Entry;
 use super::event::{Explained, Fact, Setting};
-use super::examine::{Depth, Error, Examine, Runs, Work};
+use super::examine::{Depth, Error, Examine, Panel, Runs, Work};
 use super::probes::Rewrite;
 use super::signature::Pairing;
 use super::state::Store;
@@ -32,6 +33,7 @@ use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{ConfirmSettings, Confirmed, Verdict};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::references::{Reference, References, as_read};
+use crate::defects::oracle::suspicion::Suspicion;
 use crate::defects::reports::{Conditions, Evidence};
 use access::Measured;
 use msf_smt::smtlib::fragment::Fragment;
@@ -177,9 +179,17 @@ impl Session {
             run.is_ok_and(|run| run.is_solved())
         };
 
+        let has_recovered = |suspect: &Suspect| {
+            matches!(suspect.source, answers::Source::Step(Suspicion::Crash))
+                && judge.run(&self.target, &suspect.script(), limit).is_ok_and(|it| it.is_solved())
+        };
+        let has_changed = || {
+            store.defects().any(|cause| is_answered(cause.best))
+                || store.answers.suspects.iter().any(has_recovered)
+        };
+
         store.setting().has_builds_of(&self.setting)
-            && !(is_own_build(self.target.solver())
-                && store.defects().any(|cause| is_answered(cause.best)))
+            && !(is_own_build(self.target.solver()) && has_changed())
     }
 
     fn pairing(&self) -> Pairing {
@@ -340,6 +350,28 @@ impl Examine for Session {
 
     fn examine_growth(&self, step: Step, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
         Ok(self.do_step_on_template(step, entry, work)?)
+    }
+
+    fn panel(&self) -> Panel<'_> {
+        let mut provers: Vec<&dyn Prover> = vec![&self.target];
+        provers.extend(self.references.solvers().filter(|it| it.name() != self.target.name()));
+
+        let mut helpers = Vec::new();
+        for verifier in &self.verifiers {
+            if provers.iter().all(|it| {
+                it.executable() != verifier.executable() || it.arguments() != verifier.arguments()
+            }) {
+                helpers.push(verifier.name());
+                provers.push(verifier);
+            }
+        }
+
+        let reference = self.references.solvers().take(usize::from(self.setting.has_versions));
+        let between = self.between.iter().map(|it| it as &dyn Prover);
+        // A wrong answer to a user's script may take longer than the slow ones are given.
+        let ConfirmSettings { search_limit, confirm_limit, .. } = self.limits;
+        let limit = if self.has_users_scripts { confirm_limit } else { search_limit };
+        Panel { provers, helpers, releases: reference.chain(between).collect(), limit }
     }
 
     fn read_samples(&self, samples: &str) -> Option<Frames> {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
+use super::answers::{Answers, Source, Suspect};
 use super::candidates::Folder;
 use super::entry::Entry;
 use super::event::{Dismissal, Event, Fact, Found, Setting};
@@ -28,6 +29,7 @@ pub(crate) struct Store {
     pub(super) root: PathBuf,
     setting: Setting,
     pub(super) entries: Vec<Entry>,
+    pub(super) answers: Answers,
     spent: Vec<Expense>,
     /// The part of that which went to templates.
     spent_on_templates: Vec<Expense>,
@@ -64,6 +66,7 @@ impl Store {
             unsaved,
             setting,
             entries: Vec::new(),
+            answers: Answers::default(),
             spent: Vec::new(),
             spent_on_templates: Vec::new(),
             grouping: Grouping::default(),
@@ -129,9 +132,13 @@ impl Store {
     }
 
     fn apply(&mut self, event: Event) {
-        let fixes_ids = !matches!(event, Event::Saved | Event::Setting(_) | Event::Candidate(..));
+        let fixes_ids = !matches!(
+            event,
+            Event::Saved | Event::Setting(_) | Event::Candidate(..) | Event::Answer(_)
+        );
         match event {
             Event::Saved => {}
+            Event::Answer(fact) => self.answers.apply(fact),
             Event::Setting(setting) => self.setting = *setting,
             Event::Candidate(number, candidate) => self.insert_candidate(number, *candidate),
             Event::Found(found) => {
@@ -250,7 +257,14 @@ impl Store {
                 })
                 .collect()
         };
-        self.setting == other.setting && inputs(self) == inputs(other)
+        let compared = |store: &Store| -> Vec<Suspect> {
+            let suspects = store.answers.suspects.iter();
+            suspects.filter(|it| it.source == Source::Comparison).cloned().collect()
+        };
+
+        self.setting == other.setting
+            && inputs(self) == inputs(other)
+            && compared(self) == compared(other)
     }
 
     pub(crate) fn setting(&self) -> &Setting {

@@ -23,6 +23,21 @@ pub(crate) enum Step {
     Generalise,
     /// Tries variants, options and other versions of a defect.
     Explain,
+    /// Asks all solvers about a suspect, and reduces and reports what that shows.
+    Hear(Hearing),
+}
+
+/// Which script all solvers are asked about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Hearing {
+    /// A suspect that comes from a user's script.
+    Users,
+    /// A search's suspect without a probable cause.
+    Urgent,
+    /// Any suspect of a search.
+    Spare,
+    /// That of a finding whose reduction has paused.
+    Paused,
 }
 
 /// How uncertain a probable cause is.
@@ -71,7 +86,7 @@ impl Step {
             Step::Attribute | Step::Check(_) | Step::Narrow => Purpose::Attribution,
             Step::Reduce(_) => Purpose::Reductions,
             Step::Generalise => Purpose::Patterns,
-            Step::Confirm | Step::Repeat => Purpose::Confirmation,
+            Step::Confirm | Step::Repeat | Step::Hear(_) => Purpose::Confirmation,
             Step::Locate | Step::Explain => Purpose::Explanation,
         }
     }

@@ -1,12 +1,22 @@
-//! One step on one candidate, from its beginning to its facts. A task holds a copy of all that it
+//! One step on one candidate, suspect or finding, from its beginning to its facts. A task holds a copy of all that it
 //! needs, so the store can change while it runs.
 
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::answers::{AnswerFact, Suspect};
 use super::entry::Entry;
 use super::event::{Dismissal, Event, Fact, Origin, Stored};
-use super::examine::{Error, Examine, Work, start_threads};
+use super::examine::{Error, Examine, Panel, Work, start_threads};
 use super::plan::Plan;
 use super::state::Store;
-use super::steps::{Occasion, Step};
+use super::steps::{Hearing, Occasion, Step};
+use crate::defects::hunt::findings::Findings;
+use crate::defects::hunt::jury::Jury;
+use crate::defects::hunt::{InternalError, Tally};
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::each_query::AnswerCheck;
+use crate::defects::oracle::suspicion::Incident;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::{Expense, Purpose};
 use msf_smt::smtlib::script::Script;
@@ -16,10 +26,18 @@ use msf_support::isolate::isolated;
 #[derive(Debug)]
 pub(crate) struct Task {
     pub(crate) step: Step,
-    pub(crate) entry: Entry,
+    /// The position of its candidate, suspect or finding.
     pub(crate) id: usize,
+    subject: Subject,
     /// CPU seconds after which a reduction pauses.
     most_seconds: f64,
+}
+
+#[derive(Debug)]
+enum Subject {
+    Candidate(Box<Entry>),
+    Suspect(Box<Suspect>, Arc<Findings>),
+    Finding(Arc<Findings>),
 }
 
 /// What came of a task.
@@ -27,20 +45,38 @@ pub(crate) struct Task {
 pub(crate) struct Outcome {
     pub(crate) step: Step,
     pub(crate) id: usize,
-    spent: Spent,
-    facts: Vec<Fact>,
-    parts: Vec<Script>,
+    yielded: Yield,
     /// Whether the interrupt was set when it ended.
     is_stopped: bool,
     /// The outer error is the message of a panic.
     result: Result<Result<(), Error>, String>,
 }
 
+#[derive(Debug, Default)]
+struct Yield {
+    spent: Spent,
+    facts: Vec<Fact>,
+    parts: Vec<Script>,
+    incident: Option<Incident>,
+    answers: Vec<AnswerFact>,
+}
+
 impl Task {
-    pub(super) fn new(store: &Store, plan: &Plan, id: usize) -> Self {
-        let step = store.running[&id];
-        let most_seconds = plan.most_seconds(store, step);
-        Task { step, entry: store.entries[id].clone(), id, most_seconds }
+    pub(super) fn new(store: &Store, plan: &Plan, step: Step, id: usize) -> Self {
+        let findings = || Arc::clone(&store.answers.findings);
+        let subject = match step {
+            Step::Hear(Hearing::Paused) => Subject::Finding(findings()),
+            Step::Hear(_) => {
+                Subject::Suspect(store.answers.suspects[id].clone().into(), findings())
+            }
+            _ => Subject::Candidate(store.entries[id].clone().into()),
+        };
+        Task { step, id, subject, most_seconds: plan.most_seconds(store, step) }
+    }
+
+    /// `None` if it is about a suspect or a finding.
+    pub(crate) fn candidate(&self) -> Option<&Entry> {
+        if let Subject::Candidate(entry) = &self.subject { Some(entry) } else { None }
     }
 
     /// Without `shared` threads, it runs one solver at a time. With them, a reduction also tries
@@ -51,37 +87,75 @@ impl Task {
         shared: Option<&rayon::ThreadPool>,
         interrupt: &Interrupt,
     ) -> Outcome {
-        let run = |threads: &rayon::ThreadPool| {
-            let mut work = Work {
-                limit: self.entry.found.limit,
-                most_seconds: self.most_seconds,
-                ..Work::new(threads, interrupt)
-            };
-            let result = isolated(|| work.run(self.step, &self.entry, examiner));
+        let mut yielded = Yield::default();
+        let mut run = |threads: &rayon::ThreadPool| match &self.subject {
+            Subject::Candidate(entry) => {
+                let mut work = Work {
+                    limit: entry.found.limit,
+                    most_seconds: self.most_seconds,
+                    ..Work::new(threads, interrupt)
+                };
+                let result = isolated(|| work.run(self.step, entry, examiner));
 
-            Outcome {
-                spent: work.meter.spent(),
-                facts: work.facts,
-                parts: work.parts,
-                is_stopped: interrupt.is_set(),
-                ..self.outcome_without_facts(result)
+                yielded.spent = work.meter.spent();
+                yielded.incident = work.meter.lookout.take_incident();
+                yielded.facts = work.facts;
+                yielded.parts = work.parts;
+                result
+            }
+            Subject::Suspect(_, findings) | Subject::Finding(findings) => {
+                Ok(self.hear(findings, examiner, interrupt).map(|it| yielded.answers = it))
             }
         };
 
-        let ran = shared.map_or_else(|| start_threads(1).map(|own| run(&own)), |it| Ok(run(it)));
-        ran.unwrap_or_else(|error| self.outcome_without_facts(Ok(Err(error.into()))))
+        let result = match shared {
+            Some(threads) => run(threads),
+            None => start_threads(1).map_or_else(|error| Ok(Err(error.into())), |own| run(&own)),
+        };
+        Outcome { step: self.step, id: self.id, yielded, is_stopped: interrupt.is_set(), result }
     }
 
-    fn outcome_without_facts(&self, result: Result<Result<(), Error>, String>) -> Outcome {
-        Outcome {
-            step: self.step,
-            id: self.id,
-            spent: Spent::default(),
-            facts: Vec::new(),
-            parts: Vec::new(),
-            is_stopped: false,
-            result,
-        }
+    fn hear(
+        &self,
+        findings: &Findings,
+        examiner: &dyn Examine,
+        interrupt: &Interrupt,
+    ) -> Result<Vec<AnswerFact>, Error> {
+        let Panel { provers, helpers, releases, limit } = examiner.panel();
+        let mut jury = Jury::new(AnswerCheck { provers: &provers, limit, interrupt }, findings);
+        jury.helpers = helpers;
+        jury.releases = releases;
+        jury.left = Duration::try_from_secs_f64(self.most_seconds).ok();
+
+        let mut tally = Tally::default();
+        let (name, heard) = if let Subject::Suspect(suspect, _) = &self.subject {
+            jury.is_generated = suspect.is_generated;
+            let hear =
+                || suspect.case().map_or(Ok(Vec::new()), |it| jury.try_suspect(&it, &mut tally));
+            let heard = isolated(hear);
+
+            tally.asked.insert(suspect.name.clone(), 1);
+            (&suspect.name, heard)
+        } else {
+            let report = &findings.reports()[self.id];
+            jury.is_generated = report.details.generated;
+            (&report.defect.seed, isolated(|| Ok(vec![jury.resume(report)?])))
+        };
+        jury.count_in(&mut tally);
+
+        // Our own failure on one script must not stop the others.
+        let heard = match heard {
+            Ok(Err(error)) => match error.downcast::<OracleError>() {
+                Ok(error) => return Err(error.into()),
+                Err(error) => Err(format!("{error:#}")),
+            },
+            Ok(Ok(facts)) => Ok(facts),
+            Err(panic) => Err(panic),
+        };
+        let fail =
+            |message| tally.internal_errors.push(InternalError::on_seed(name.clone(), message));
+        let facts = heard.map_err(fail).unwrap_or_default().into_iter().map(AnswerFact::Found);
+        Ok(facts.chain([AnswerFact::Counted(Box::new(tally))]).collect())
     }
 }
 
@@ -90,6 +164,9 @@ impl Store {
     /// in words, if that is worth a line of progress.
     pub(crate) fn finish_task(&mut self, outcome: Outcome) -> Result<Option<String>, Error> {
         let Outcome { step, id, .. } = outcome;
+        if let Step::Hear(hearing) = step {
+            return self.finish_hearing(hearing, outcome);
+        }
         self.running.remove(&id);
 
         let recorded = self.record(outcome);
@@ -101,9 +178,33 @@ impl Store {
         }
     }
 
+    fn finish_hearing(
+        &mut self,
+        hearing: Hearing,
+        outcome: Outcome,
+    ) -> Result<Option<String>, Error> {
+        self.answers.is_running = false;
+        if hearing == Hearing::Paused {
+            self.answers.continued.insert(outcome.id);
+        }
+
+        let lines = outcome.yielded.answers.into_iter().filter_map(|fact| self.note_answer(fact));
+        let news = lines.last().map(|line| format!("wrong result {line}"));
+        self.save()?;
+
+        match outcome.result {
+            Ok(Err(error)) if !error.is_interrupt() => Err(error),
+            _ => Ok(news),
+        }
+    }
+
     fn record(&mut self, outcome: Outcome) -> Result<(), Error> {
-        let Outcome { step, id, spent, facts, parts, is_stopped, result } = outcome;
+        let Outcome { step, id, yielded, is_stopped, result } = outcome;
+        let Yield { spent, facts, parts, incident, .. } = yielded;
         self.charge(id, Expense { purpose: step.purpose(), spent });
+        if let Some(incident) = incident {
+            self.add_incident_of(id, incident);
+        }
 
         for script in parts {
             self.add(self.entries[id].found.part(self.whole(id), Stored(script)));

@@ -1,6 +1,7 @@
 //! What users read of a store. Every view has the same defects under the same numbers, and can be
 //! written again at any time.
 
+mod answers;
 mod candidate;
 mod defect;
 mod files;
@@ -10,6 +11,7 @@ mod own;
 mod run;
 
 pub(crate) use crate::defects::reports::List;
+pub(crate) use answers::HuntFolder;
 pub(crate) use candidate::{count_probable, count_unreduced, count_with_cause};
 pub(crate) use files::{OF_ALL_DEFECTS, causes_in, pages, withdrawn_in, write_triage};
 

@@ -20,7 +20,6 @@ mod recorder;
 mod result;
 mod result_set;
 mod scripts;
-mod suspects;
 mod traces;
 
 pub(crate) use beginning::check_screening;
@@ -40,5 +39,4 @@ pub(crate) use reader::{
 pub(crate) use recorder::{OBSERVATION_LOG, Recorder};
 pub(crate) use result_set::ResultSet;
 pub(crate) use scripts::ScriptLog;
-pub(crate) use suspects::{read_suspects, suspect_path};
 pub(crate) use traces::TraceStore;

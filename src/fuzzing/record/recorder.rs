@@ -12,16 +12,14 @@ use super::beginning;
 use super::checkpoint::Checkpoint;
 use super::format::{
     Aftermath, CoverageRow, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable,
-    PopulationRow, Spent, Summary, SuspectRow,
+    PopulationRow, Spent, Summary,
 };
 use super::lessons::{Lesson, LessonStore};
 use super::log::ObservationLog;
 use super::reader::{read_clock, read_summary};
 use super::result;
 use super::scripts::ScriptLog;
-use super::suspects::SuspectStore;
 use super::traces::TraceStore;
-use crate::defects::oracle::suspicion::Suspicion;
 use crate::fuzzing::config::RunConfig;
 use msf_support::storage::table::Table;
 use msf_support::storage::{RecordError, RunDirectory, internal_errors, names, version};
@@ -41,7 +39,6 @@ pub(crate) struct Recorder {
     /// A run with screening has none, because it ends many generations a second.
     populations: Option<Table<PopulationRow>>,
     traces: TraceStore,
-    suspects: SuspectStore,
     lessons: LessonStore,
     scripts: ScriptLog,
     /// Where the rows of the current generation begin in `evaluations.csv`.
@@ -99,7 +96,6 @@ impl Recorder {
             .ok()
             .and_then(Option::as_ref)
             .map(|checkpoint| checkpoint.record.generation);
-        recorder.suspects.keep_until(last)?;
         recorder.keep_populations_until(last)?;
         // What was learned after the last recorded generation is known from the next one on.
         let next = recorder.log.last_generation().map(|last| last + 1);
@@ -128,7 +124,6 @@ impl Recorder {
                 .then(|| Table::open(&directory.path(names::POPULATIONS)))
                 .transpose()?,
             traces: TraceStore::open(&observations.join(TRACES))?,
-            suspects: SuspectStore::open(directory.root())?,
             lessons: LessonStore::open(directory.root())?,
             scripts: ScriptLog::open(directory.root())?,
             generation_start: evaluations.position(),
@@ -162,7 +157,6 @@ impl Recorder {
     pub(crate) fn begin_anew(&mut self) -> Result<(), RecordError> {
         self.evaluations.keep_while(|_| false)?;
         self.generations.keep_while(|_| false)?;
-        self.suspects.keep_until(None)?;
         self.keep_populations_until(None)?;
         self.begin_generation();
         Ok(())
@@ -183,21 +177,6 @@ impl Recorder {
     /// The traces of the living.
     pub(crate) fn traces(&self) -> &TraceStore {
         &self.traces
-    }
-
-    /// Whether a script of this class raises a suspicion that none of its class has raised.
-    pub(crate) fn wants_suspect(&self, suspicion: Suspicion, class: &str) -> bool {
-        self.suspects.wants(suspicion, class)
-    }
-
-    /// How many of them there are.
-    pub(crate) fn suspect_count(&self) -> usize {
-        self.suspects.count()
-    }
-
-    /// Saves a script on which a solver may be wrong.
-    pub(crate) fn suspect(&mut self, row: &SuspectRow, script: &str) -> Result<(), RecordError> {
-        self.suspects.add(row, script)
     }
 
     /// Keeps the script on which this program itself failed, with what the failure said.

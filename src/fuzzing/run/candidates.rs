@@ -5,19 +5,10 @@ use super::population::Known;
 use super::running::FuzzRun;
 use super::setup::Source;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
+use crate::defects::shape::class_of;
 use crate::defects::store::{Candidate, Clues, Origin, PROBE, Setting, Store, Stored};
 use crate::fuzzing::record::copy_candidates;
-use msf_smt::smtlib::script::Script;
 use msf_support::storage::{RecordError, names};
-
-/// The structural class of a script: how many assertions, and which operators how often. Candidates
-/// of one class are likely one defect.
-pub(super) fn class_of(script: &Script) -> String {
-    let counts = script.operator_counts();
-    let operators: Vec<String> =
-        counts.iter().map(|(name, count)| format!("{name}*{count}")).collect();
-    format!("{} assertions: {}", script.assertions().count(), operators.join(" "))
-}
 
 impl FuzzRun<'_> {
     /// The store in the run's folder, if it has one. A replay first copies it from its run, with the

@@ -5,8 +5,9 @@ use std::time::{Duration, Instant};
 
 use super::error::FuzzRunError;
 use super::jobs::{Finished, Jobs};
+use super::monitor::Doing;
 use super::running::{FuzzRun, Phase};
-use super::setup::{CheckSuspects, Examiner, Pace};
+use super::setup::{Examiner, Pace};
 use crate::defects::store::{self, Entry, Plan, Searched, Step, Store, Task};
 use msf_smt::smtlib::printer::assertions_in_brief;
 use msf_support::pool::Priority;
@@ -36,8 +37,8 @@ impl<'a> FuzzRun<'a> {
         &mut self,
         examiner: Examiner<'_>,
     ) -> Result<(), FuzzRunError> {
-        self.checks.seconds = examiner.suspects.map_or(0.0, CheckSuspects::seconds_spent);
-        if !(examiner.learns || examiner.confirms) {
+        self.folders.hunt.update(&self.store)?;
+        if !(examiner.learns || examiner.confirms || examiner.hunts) {
             return Ok(());
         }
         self.store.set(examiner.solvers.setting());
@@ -69,27 +70,15 @@ impl<'a> FuzzRun<'a> {
             return Ok(());
         }
 
-        if self.is_check_overdue(jobs) {
-            self.begin_check(jobs);
-        }
         if let Some(plan) = self.plan(jobs) {
             self.begin_steps(&plan, self.free_jobs(jobs), jobs)?;
             self.begin_steps(&plan.only_urgent(), self.lendable_jobs(jobs), jobs)?;
         }
-        if self.free_jobs(jobs) > 0 && self.is_check_due(jobs) {
-            self.begin_check(jobs);
-        }
         Ok(())
     }
 
-    /// Whether a step or a check runs.
     pub(super) fn is_examining(&self) -> bool {
-        self.busy_jobs() > 0
-    }
-
-    /// The jobs that steps and checks have taken.
-    fn busy_jobs(&self) -> usize {
-        self.store.busy_jobs() + usize::from(self.checks.is_running)
+        self.store.busy_jobs() > 0
     }
 
     fn free_jobs(&self, jobs: &Jobs<'_, '_>) -> usize {
@@ -100,21 +89,21 @@ impl<'a> FuzzRun<'a> {
             _ if self.is_turn_of_examination(jobs.examiner) => jobs.count,
             _ => 0,
         };
-        allowed.saturating_sub(self.busy_jobs())
+        allowed.saturating_sub(self.store.busy_jobs())
     }
 
     /// The search's own jobs that urgent steps may take. Until a search has learned the causes that
     /// wait, it would mostly find those again.
     fn lendable_jobs(&self, jobs: &Jobs<'_, '_>) -> usize {
         let lends = jobs.examiner.learns && self.has_searched_enough();
-        if lends { jobs.count.saturating_sub(self.busy_jobs()) } else { 0 }
+        if lends { jobs.count.saturating_sub(self.store.busy_jobs()) } else { 0 }
     }
 
     fn has_searched_enough(&self) -> bool {
         let has_only_templates = self.setup.config.searches_only_templates();
         let factor = if has_only_templates { TURN_FACTOR_OF_TEMPLATES } else { TURN_FACTOR };
 
-        self.store.seconds() + self.checks.seconds <= factor * self.searched_seconds()
+        self.store.seconds() + self.store.answer_seconds() <= factor * self.searched_seconds()
     }
 
     /// A run's first result does not wait for its turn.
@@ -127,7 +116,7 @@ impl<'a> FuzzRun<'a> {
 
     /// The steps that may begin now; `None` if the run wants none.
     fn plan(&self, jobs: &Jobs<'_, '_>) -> Option<Plan> {
-        let Examiner { learns, confirms, reports, .. } = jobs.examiner;
+        let Examiner { learns, confirms, reports, hunts, .. } = jobs.examiner;
         let config = self.setup.config;
         let store = &self.store;
         let is_searching = self.phase.is_searching();
@@ -149,9 +138,10 @@ impl<'a> FuzzRun<'a> {
             learns,
             confirms: confirms && (is_owed || spent.confirm_seconds < share),
             reports,
+            hunts: hunts && !jobs.search_halt.is_set(),
             generation: is_searching.then(|| self.state.next_generation()),
         };
-        let is_wanted = confirms || (learns && is_searching);
+        let is_wanted = confirms || ((learns || hunts) && is_searching);
         let plan = (has_time && is_wanted).then(|| Plan::of_search(store, searched))?;
         Some(if config.searches_only_templates() { plan.explaining_first() } else { plan })
     }
@@ -180,21 +170,30 @@ impl<'a> FuzzRun<'a> {
         // While the search stands still, a step may use the jobs that the others leave.
         let threads = (self.phase != Phase::Evaluating).then_some(self.setup.pool);
 
-        let number = task.entry.found.name.parse().unwrap_or(0);
-        self.tell_step(task.step, number, None);
+        let number = task.candidate().map(|it| it.found.name.parse().unwrap_or(0));
+        let step = task.step;
+        let run = move || Finished::Step(task.run(examiner, threads, &halt).into(), number);
 
-        jobs.pool.submit(Priority::Urgent, move |_| {
-            Finished::Step(task.run(examiner, threads, &halt), number)
-        });
+        if let Some(number) = number {
+            self.tell_step(step, number, None);
+            jobs.pool.submit(Priority::Urgent, move |_| run());
+        } else {
+            jobs.submit(Priority::Urgent, Doing::Checking, run);
+        }
     }
 
     /// Stores what a step has found, and shows it.
     pub(super) fn finish_step(
         &mut self,
         outcome: store::Outcome,
-        number: u32,
+        number: Option<u32>,
         examiner: Examiner<'_>,
     ) -> Result<(), FuzzRunError> {
+        let Some(number) = number else {
+            self.store.finish_task(outcome)?.inspect(|line| self.setup.monitor.finding(line));
+            return Ok(self.folders.hunt.update(&self.store)?);
+        };
+
         // What a run does not learn from counts as confirmation.
         let learns = examiner.learns && self.phase.is_searching();
         let unlearned =

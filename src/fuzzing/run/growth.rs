@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use super::candidates::class_of;
 use super::error::FuzzRunError;
 use super::jobs::{Finished, Jobs, ScreenedTemplate};
 use super::ledger::weigh_causes;
@@ -14,6 +13,7 @@ use crate::defects::growth::Measured;
 use crate::defects::growth::{Screening, Slow};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
+use crate::defects::shape::class_of;
 use crate::defects::store::{Candidate, Clues, Form, Origin, Stored};
 use crate::fuzzing::search::templates::Member;
 use msf_support::isolate::isolated;
@@ -59,7 +59,8 @@ impl<'a> FuzzRun<'a> {
         }
 
         let of_templates = self.templates.solver_seconds + self.store.template_seconds();
-        let of_scripts = searched + self.store.seconds() + self.checks.seconds - of_templates;
+        let of_scripts =
+            searched + self.store.seconds() + self.store.answer_seconds() - of_templates;
 
         let (templates, scripts): (Vec<u32>, Vec<u32>) =
             self.store.first_script_ids().partition(|&id| id >= FIRST_ID);
@@ -89,10 +90,9 @@ impl<'a> FuzzRun<'a> {
                 });
 
                 let seconds = meter.spent().solver_seconds;
-                Finished::Template(
-                    slot,
-                    Box::new(ScreenedTemplate { template, family, screening, seconds }),
-                )
+                let incident = meter.lookout.take_incident();
+                let screened = ScreenedTemplate { template, family, screening, incident, seconds };
+                Finished::Template(slot, Box::new(screened))
             });
         }
         self.is_screening_templates()
@@ -111,7 +111,7 @@ impl<'a> FuzzRun<'a> {
 
         let mut offspring = Vec::new();
         self.template_failures.clear();
-        for ScreenedTemplate { template, family, screening, seconds } in
+        for ScreenedTemplate { template, family, screening, incident, seconds } in
             std::mem::take(&mut self.screened).into_iter().flatten()
         {
             self.templates.solver_seconds += seconds;
@@ -123,6 +123,13 @@ impl<'a> FuzzRun<'a> {
 
             self.templates.tried += 1;
             self.template_failures.push(failure);
+            if let Some(incident) = incident {
+                self.store.add_incident(
+                    incident,
+                    (self.number_template(), 0),
+                    self.setup.is_generated,
+                );
+            }
             let function = slow.map(|it| self.note_slow(it, family)).transpose()?;
             offspring.push(Member { template, family, difference, function, counted });
         }
@@ -134,8 +141,14 @@ impl<'a> FuzzRun<'a> {
         }
         self.templates.generation += 1;
 
+        self.folders.update_suspects(&mut self.store)?;
         let json = serde_json::to_vec(&self.templates).unwrap_or_default();
         Ok(write_atomically(&self.recorder.directory().path(names::TEMPLATES), &json)?)
+    }
+
+    /// The number of the template that was counted last.
+    fn number_template(&self) -> u32 {
+        FIRST_ID.saturating_add(self.templates.tried as u32)
     }
 
     /// Returns where the template is slow. For each function, the store gets one template of the
@@ -168,7 +181,7 @@ impl<'a> FuzzRun<'a> {
         };
 
         let candidate = Candidate {
-            bred_as: (FIRST_ID.saturating_add(self.templates.tried as u32), class),
+            bred_as: (self.number_template(), class),
             script: Stored(growing.script()),
             text: growing.text(self.setup.dialect),
             search: SearchResult {

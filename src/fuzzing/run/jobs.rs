@@ -6,8 +6,9 @@ use std::time::Instant;
 
 use super::error::FuzzRunError;
 use super::monitor::{Doing, Monitor};
-use super::setup::{Among, Examiner, Setup, Source};
+use super::setup::{Examiner, Setup, Source};
 use crate::defects::growth::Screening;
+use crate::defects::oracle::suspicion::Incident;
 use crate::defects::oracle::{OracleError, no_thread};
 use crate::defects::reports::expenses::Expense;
 use crate::defects::store::{self, Prober};
@@ -42,10 +43,8 @@ pub(super) enum Finished {
     Probing(Probed),
     /// By its slot in its generation.
     Template(usize, Box<ScreenedTemplate>),
-    /// With the number under which the monitor knows its candidate.
-    Step(store::Outcome, u32),
-    /// The CPU seconds of the check; `None` if no suspect was waiting.
-    Suspect(Among, anyhow::Result<Option<f64>>),
+    /// With the number under which the monitor knows its candidate, if it has one.
+    Step(Box<store::Outcome>, Option<u32>),
 }
 
 pub(super) struct Probed {
@@ -58,6 +57,7 @@ pub(super) struct ScreenedTemplate {
     pub(super) template: Template,
     pub(super) family: u64,
     pub(super) screening: Result<Screening, store::Error>,
+    pub(super) incident: Option<Incident>,
     /// CPU seconds of solvers.
     pub(super) seconds: f64,
 }

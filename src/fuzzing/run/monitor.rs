@@ -76,6 +76,8 @@ pub(crate) trait Monitor: Sync {
     fn learning(&self, _number: u32, _result: Option<&str>) {}
     /// A defect was found that is not like another; its script begins with this assertion.
     fn defect(&self, _assertion: &str) {}
+    /// A wrong result has got its report.
+    fn finding(&self, _line: &str) {}
     /// The counts have changed between two generations.
     fn standing(&self, _progress: &Progress) {}
     /// A generation or the run is over, after so much time.

@@ -54,7 +54,7 @@ impl FuzzRun<'_> {
             searching: self.state.totals.solver_seconds - self.state.knowledge.seconds
                 + self.templates.solver_seconds,
             examining: self.store.seconds(),
-            checking: self.checks.seconds,
+            checking: self.store.answer_seconds(),
         }
     }
 

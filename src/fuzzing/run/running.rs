@@ -35,7 +35,6 @@ pub(crate) struct FuzzRun<'a> {
     pub(super) phase: Phase,
     /// `None` while a job has it.
     pub(super) prober: Option<Prober>,
-    pub(super) checks: Checks,
     pub(super) templates: Templates,
     /// The slots of the generation of templates that the jobs have, with the results so far.
     pub(super) screened: Vec<Option<ScreenedTemplate>>,
@@ -71,20 +70,6 @@ impl Phase {
     }
 }
 
-/// How far the checks of suspect answers are.
-#[derive(Debug, Default)]
-pub(super) struct Checks {
-    pub(super) is_running: bool,
-    /// CPU seconds of solvers.
-    pub(super) seconds: f64,
-    /// How many suspects the run had when the last check began.
-    pub(super) begun_at: usize,
-    /// How many it had when a check last found none waiting.
-    pub(super) all_checked_at: usize,
-    /// The same for those without a probable cause.
-    pub(super) urgent_checked_at: usize,
-}
-
 impl<'a> FuzzRun<'a> {
     /// A run before its generation 0. What `recorder` holds already is neither bred nor evaluated
     /// again.
@@ -105,7 +90,6 @@ impl<'a> FuzzRun<'a> {
             submitted: BTreeMap::new(),
             phase: Phase::Evaluating,
             prober: Some(Prober::default()),
-            checks: Checks::default(),
             templates: Templates::default(),
             screened: Vec::new(),
             template_failures: Vec::new(),

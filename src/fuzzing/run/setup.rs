@@ -53,7 +53,8 @@ pub(crate) struct Examiner<'a> {
     pub(crate) confirms: bool,
     /// Whether it also completes the reports of its defects, as a triage does.
     pub(crate) reports: bool,
-    pub(crate) suspects: Option<&'a dyn CheckSuspects>,
+    /// Whether it checks its suspects.
+    pub(crate) hunts: bool,
     pub(crate) templates: Option<&'a dyn ScreenTemplates>,
     pub(crate) pace: Pace,
 }
@@ -66,15 +67,6 @@ pub(crate) enum Pace {
     BetweenGenerations,
 }
 
-/// Finds out whether a solver is wrong on the suspects that the run has recorded.
-pub(crate) trait CheckSuspects: Sync {
-    /// Checks one, and returns the CPU seconds that this took; `None` if none waits.
-    fn check_next(&self, among: Among, interrupt: &Interrupt) -> anyhow::Result<Option<f64>>;
-
-    /// CPU seconds of all the run's checks so far.
-    fn seconds_spent(&self) -> f64;
-}
-
 /// Runs the solvers on templates.
 pub(crate) trait ScreenTemplates: Sync {
     /// `counted` are the functions whose counts have grown on earlier templates.
@@ -85,14 +77,6 @@ pub(crate) trait ScreenTemplates: Sync {
         meter: &Meter,
         interrupt: &Interrupt,
     ) -> Result<Screening, store::Error>;
-}
-
-/// The unchecked suspects that a check may take.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Among {
-    All,
-    /// Those without a probable cause.
-    Urgent,
 }
 
 /// A way to compare two traces: symmetric, from 0 to 1.

@@ -1,13 +1,11 @@
 //! Scripts on which a solver may be wrong, met on the way: one of each structural class is kept for
 //! a hunt.
 
-use super::candidates::class_of;
 use super::error::FuzzRunError;
 use super::population::Known;
 use super::running::FuzzRun;
 use crate::defects::oracle::caveats::is_beyond_judgement;
-use crate::defects::oracle::suspicion::Suspicion;
-use crate::fuzzing::record::format::SuspectRow;
+use crate::defects::oracle::suspicion::{Incident, Subject, Suspicion};
 
 impl FuzzRun<'_> {
     /// Keeps the suspects of a generation, in slot order, so that which script of a class is kept
@@ -33,27 +31,16 @@ impl FuzzRun<'_> {
             if suspicion != Suspicion::Crash && is_beyond_judgement(&bred.script) {
                 continue;
             }
-            let class = class_of(&bred.script);
-            if !self.recorder.wants_suspect(suspicion, &class) {
-                continue;
-            }
-            // A script that cannot be written in the target's dialect was not read by it.
-            let text = bred.script.to_text(self.setup.dialect);
-            let Ok(text) = text else { continue };
-            // The dialect is said, so that whoever reads the script elsewhere reads the same
-            // literals.
-            let version = self.setup.dialect.name().trim_start_matches("smtlib-");
-            let text = format!("(set-info :smt-lib-version {version})\n{text}");
-            let row = SuspectRow {
-                id: bred.id.0,
-                generation: bred.generation,
-                suspicion,
-                target_result: target.name().to_owned(),
-                reference_result: evaluated.observation.reference.result().to_owned(),
-                class,
-            };
-            self.recorder.suspect(&row, &text)?;
+
+            let results = [target.name(), evaluated.observation.reference.result()];
+            let subject = Subject::Script(bred.script.clone());
+            let incident = Incident { subject, suspicion, results: results.map(str::to_owned) };
+            self.store.add_incident(
+                incident,
+                (bred.id.0, bred.generation),
+                self.setup.is_generated,
+            );
         }
-        Ok(())
+        Ok(self.folders.update_suspects(&mut self.store)?)
     }
 }

@@ -21,8 +21,7 @@ impl<'a> FuzzRun<'a> {
             Finished::Run => return Ok(()),
             Finished::Probing(probed) => return self.finish_probing(probed),
             Finished::Template(slot, screened) => self.finish_template(slot, *screened)?,
-            Finished::Step(outcome, number) => self.finish_step(outcome, number, jobs.examiner)?,
-            Finished::Suspect(among, checked) => self.finish_check(among, checked),
+            Finished::Step(outcome, number) => self.finish_step(*outcome, number, jobs.examiner)?,
         }
         self.begin_examinations(jobs)
     }

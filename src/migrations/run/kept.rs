@@ -6,10 +6,9 @@ use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
+use crate::defects::hunt::unchecked::SuspectRow;
 use crate::fuzzing::record::format::FrontRow;
-use crate::fuzzing::record::{
-    read_defects, read_population, read_summary, read_suspects, suspect_path,
-};
+use crate::fuzzing::record::{read_defects, read_population, read_summary};
 use crate::fuzzing::run::FuzzRun;
 use msf_smt::smtlib::canonical::hash_without_bound;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
@@ -56,7 +55,7 @@ impl Kept {
         let mut scripts: Vec<Script> =
             run.setup.seeds.iter().map(|(_, script)| script.compacted()).collect();
         scripts.extend(
-            read_suspects(root)?.iter().filter_map(|row| in_file(&suspect_path(root, row.id))),
+            SuspectRow::read_all(root)?.iter().filter_map(|row| in_file(&root.join(row.name()))),
         );
         scripts.extend(read_defects(root)?.iter().filter_map(|defect| parsed(&defect.script)));
         scripts.extend(members.into_iter().map(|(_, script)| script));

@@ -1,9 +1,9 @@
-//! Explains the verdicts: a hunt on the wrong answers, a triage of the losses, their cures, and
+//! Explains the verdicts: a triage of the losses and wrong answers, the cures of the losses, and
 //! a further comparison for each option that restores some.
 
-mod losses;
 mod cures;
 mod suspects;
+mod losses;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,8 +25,8 @@ pub(super) enum Progress {
     Cut,
 }
 
-/// No step is cut while there is time. The hunt and the search for cures can take any amount.
-/// So they pause after a third of it, and then get what the others leave.
+/// No step is cut while there is time. The search for cures can take any amount. So it pauses after
+/// a third of it, and then gets what the others leave.
 pub(super) fn explain(
     compared: &mut Compared,
     rounds: &Rounds<'_>,
@@ -43,20 +43,16 @@ pub(super) fn explain(
     };
 
     let mut cures = find_cures(compared, Speed::OfReference, pause)?;
-    let mut hunt = suspects::hunt(compared, rounds, builds, pause, interrupt)?;
-    let triage = losses::triage(compared, rounds, deadline, interrupt)?;
+    let triage = losses::triage(compared, rounds, builds, deadline, interrupt)?;
 
     if cures == Progress::Cut {
         cures = find_cures(compared, Speed::OfReference, deadline)?;
     }
     let options = interrupt
         .until(Some(deadline), |halt| try_options(compared, rounds, &builds.target, halt))?;
-    if hunt == Progress::Cut && Instant::now() < deadline && !interrupt.is_set() {
-        hunt = suspects::hunt(compared, rounds, builds, deadline, interrupt)?;
-    }
 
     let slow_cures = find_cures(compared, Speed::WithinLimit, deadline)?;
-    Ok(hunt.max(triage).max(options).max(cures).max(slow_cures))
+    Ok(triage.max(options).max(cures).max(slow_cures))
 }
 
 fn try_options(

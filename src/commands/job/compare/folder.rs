@@ -14,7 +14,7 @@ use super::CompareRequest;
 use super::solvers::Build;
 use crate::commands::job::input::read_unchanged;
 use crate::commands::job::place::{check_folder, is_same};
-use crate::defects::compare::{Compared, Pair, RUNS, Run, SavedLog, Verdict};
+use crate::defects::compare::{Compared, Pair, RUNS, Row, Run, SavedLog, Verdict};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Stopped;
 use crate::defects::results::{ScriptFile, list, name_of};
@@ -34,8 +34,9 @@ const CSV: &str = "compare.csv";
 /// With a number, the folder of a finished result that has made way for an unfinished one.
 const EARLIER: &str = "earlier";
 pub(super) const TRIAGE: &str = names::TRIAGE;
-/// How the name of a hunt's folder begins.
-pub(super) const HUNT: &str = "hunt-";
+/// The folder of the findings, and how it began in earlier formats.
+pub(super) const FINDINGS: &str = "hunt-answers";
+const HUNT: &str = "hunt-";
 
 /// The files worth opening in the folder of a comparison.
 pub(crate) fn pages(out: &Path) -> [PathBuf; 3] {
@@ -78,6 +79,8 @@ struct Earlier {
     #[serde(default)]
     has_all_verdicts: bool,
     changes: Vec<IgnoredAny>,
+    #[serde(default)]
+    findings: Vec<IgnoredAny>,
     queries: Vec<EarlierRow>,
 }
 
@@ -212,11 +215,13 @@ impl Folder {
 
     /// The triage of other losses would change the reports that a finished result links to.
     pub(super) fn make_way_for_triage(&self, compared: &Compared) -> anyhow::Result<()> {
-        let has_loss = compared.new_regressions().any(|row| row.outcome.verdict.is_loss());
+        let is_triaged = |row: &Row| row.outcome.verdict.is_loss() || row.outcome.is_for_hunt();
+        let has_triage = compared.new_regressions().any(is_triaged);
         let is_at_risk = |it: &mut Earlier| {
             // Without a fingerprint it may be the same comparison, whose triage must continue.
             let is_other = it.fingerprint.is_some() && !self.repeats(it);
-            has_loss && is_other && !it.changes.is_empty() && it.stopped.is_none()
+            let has_reports = it.changes.len() + it.findings.len() > 0;
+            has_triage && is_other && has_reports && it.stopped.is_none()
         };
 
         let stored = self.stored.lock().take_if(is_at_risk);

@@ -101,7 +101,7 @@ impl Jobs for Subcommands<'_> {
             extent: Extent::Counts,
             ..TriageRequest::of_run(root, &config, self.profiles)?
         };
-        triaged(&request, None, self.interrupt, &Given::default())
+        Ok(triaged(&request, None, self.interrupt, &Given::default())?.0)
     }
 
     fn causes(&self, root: &Path) -> anyhow::Result<Vec<CountedCause>> {

@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 use super::earlier::Earlier;
 use super::roles::Roles;
 use super::seeds;
-use super::suspects::SuspectChecks;
 use crate::commands::console::Console;
 use crate::commands::job::known::add_known;
 use crate::commands::job::recorded::{load_theories, recorded};
@@ -21,8 +20,8 @@ use crate::fuzzing::record::{
     read_seeds, read_summary,
 };
 use crate::fuzzing::run::{
-    CheckSuspects, Clock, Extensions, FuzzRun, FuzzRunError, Generators, Report, Setup, Source,
-    fragment_of, restore,
+    Clock, Extensions, FuzzRun, FuzzRunError, Generators, Report, Setup, Source, fragment_of,
+    restore,
 };
 use crate::fuzzing::search::reach::CodeMap;
 use crate::fuzzing::vocabulary::Answers;
@@ -181,12 +180,11 @@ pub(crate) fn begin(
     }
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
     let code = code.as_ref();
-    let checks = SuspectChecks::new(out, profiles, console);
-    let checks = asked.hunts.then_some(&checks as &dyn CheckSuspects);
+    let hunts = asked.hunts;
 
     let ground =
         Ground { root: out, config, extensions, lines, code, seeds, jobs, interrupt, console };
-    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, checks), |setup| {
+    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, hunts), |setup| {
         let recorder =
             Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
         run_with_candidates(FuzzRun::new(setup, recorder).after(&set_up))
@@ -263,12 +261,10 @@ pub(crate) fn resume(
         add_explainer(&mut bench, &config, profiles, interrupt)?;
     }
     let code = code.as_ref();
-    let checks = SuspectChecks::new(root, profiles, console);
-    let checks = hunts.then_some(&checks as &dyn CheckSuspects);
     let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
 
     let ground = Ground { root, config, extensions, lines, code, seeds, jobs, interrupt, console };
-    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, checks), |setup| {
+    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, hunts), |setup| {
         let directory =
             migrations::upgrade_checkpoint(setup, directory).map_err(FuzzRunError::into_cause)?;
         let (mut recorder, checkpoint) = Recorder::reopen(directory, config)?;

@@ -6,8 +6,8 @@ use std::time::Duration;
 use super::Fuzzed;
 use super::earlier::Earlier;
 use super::job_summary::describe_tried;
-use super::unchecked::{PROBABLE, Unchecked};
 use crate::defects::hunt::outcome::names::HELPERS;
+use crate::defects::hunt::unchecked::{PROBABLE, Unchecked, read_outcome};
 use crate::defects::reports::names::short_name;
 use crate::defects::reports::rank::{count_ranked_last, split_ranked_last};
 use crate::defects::results::script_files_of;
@@ -294,7 +294,8 @@ impl Fuzzed {
 
     fn unchecked_suspects(&self, count: usize) -> String {
         let unchecked = format!("{} not checked", counted(count, "suspect answer"));
-        match Unchecked::read(&self.root).map_or(0, |it| it.repeating) {
+        let left = read_outcome(&self.root).and_then(|it| Unchecked::of_run(&self.root, &it));
+        match left.map_or(0, |it| it.repeating) {
             0 => unchecked,
             repeating => format!("{unchecked} ({repeating} probably repeat a finding: {PROBABLE})"),
         }

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use super::HuntRequest;
 use super::seeds::SeedFiles;
-use super::watch::Watch;
 use crate::commands::console::Console;
 use crate::defects::hunt::outcome::{Defect, Outcome};
 use crate::defects::hunt::seeds::Seeds;
@@ -40,14 +39,13 @@ impl<'a> Display<'a> {
         let display = Display { console, seeds, budget: args.budget };
         display.stands(
             &State { tally: before.tally.clone(), position: before.position },
-            &before.defects,
+            before.defects.iter(),
         );
         display
     }
-}
 
-impl Watch for Display<'_> {
-    fn heard(&self, testimonies: &[Testimony]) {
+    /// Whichever thread has asked the solvers tells their answers.
+    pub(super) fn heard(&self, testimonies: &[Testimony]) {
         self.console.hunt(|status| {
             status.scripts += 1;
             for testimony in testimonies {
@@ -60,11 +58,11 @@ impl Watch for Display<'_> {
         });
     }
 
-    fn stands(&self, state: &State, defects: &[Defect]) {
-        self.seeds.notes().iter().for_each(|note| self.warn(note));
+    pub(super) fn stands<'d>(&self, state: &State, defects: impl Iterator<Item = &'d Defect>) {
+        self.seeds.notes().iter().for_each(|note| self.console.warn(note));
         let State { tally, position } = state;
         let mut distinct: BTreeMap<FindingKind, u64> = BTreeMap::new();
-        for defect in defects.iter().filter(|defect| defect.like.is_none()) {
+        for defect in defects.filter(|defect| defect.like.is_none()) {
             *distinct.entry(defect.found_as.unwrap_or(defect.kind)).or_default() += 1;
         }
         let finding = |(kind, all): (&FindingKind, &u64)| {
@@ -84,16 +82,12 @@ impl Watch for Display<'_> {
         });
     }
 
-    fn minimising(&self, found: Option<&Found>) {
+    pub(super) fn minimising(&self, found: Option<&Found>) {
         self.console
             .hunt(|status| status.minimising = found.map(|found| found.finding.because.clone()));
     }
 
-    fn warn(&self, line: &str) {
-        self.console.warn(line);
-    }
-
-    fn say(&self, line: &str) {
+    pub(super) fn say(&self, line: &str) {
         self.console.say(line);
     }
 }

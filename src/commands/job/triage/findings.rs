@@ -3,10 +3,11 @@
 use std::path::Path;
 
 use crate::commands::job::fuzz::mark::{Across, group_alike};
-use crate::commands::job::fuzz::unchecked::{Unchecked, read_outcome};
 use crate::commands::job::recorded::read_labels;
 use crate::defects::hunt::outcome::Defect;
+use crate::defects::hunt::unchecked::{Unchecked, read_outcome};
 use crate::defects::reports::Finding;
+use crate::defects::store::Store;
 use msf_support::storage::names;
 
 /// What the hunts of merged runs have come to.
@@ -23,7 +24,7 @@ impl Hunts {
         let mut unchecked_suspects = 0;
         for &run in runs {
             let outcome = read_outcome(run)?;
-            unchecked_suspects += Unchecked::after(run, &outcome)?.count_open();
+            unchecked_suspects += Unchecked::of_run(run, &outcome)?.count_open();
 
             let solvers = read_labels(run)?;
             let own = outcome.defects.into_iter().filter(|it| it.accuses_one_of(&solvers));
@@ -37,11 +38,26 @@ impl Hunts {
     }
 }
 
+/// The findings of a store whose view is in `folder`.
+pub(super) fn list_own(store: &Store, folder: &Path) -> Vec<Finding> {
+    let target = std::slice::from_ref(&store.setting().conditions.target);
+    let describe = |defect: &Defect| Finding {
+        because: defect.explain(),
+        folder: defect.folder(folder).display().to_string(),
+        runs: 1,
+        fails_check: defect.accuses_one_of(target) && !defect.once,
+    };
+
+    let defects = store.findings().reports().iter().map(|it| &it.defect);
+    defects.filter(|it| it.like.is_none()).map(describe).collect()
+}
+
 /// The findings of a group come in the order of their runs.
 fn summarise(group: &[(&Path, Defect)]) -> Option<Finding> {
     let (run, smallest) = group.iter().min_by_key(|(_, it)| (it.once, it.bytes))?;
     Some(Finding {
-        because: smallest.because.clone(),
+        because: smallest.explain(),
+        fails_check: false,
         folder: smallest.folder(&run.join(names::HUNT)).display().to_string(),
         runs: group.chunk_by(|one, other| one.0 == other.0).count(),
     })

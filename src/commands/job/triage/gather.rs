@@ -200,11 +200,13 @@ pub(super) fn require_scripts(args: &TriageRequest, inputs: &Inputs) -> anyhow::
 pub(super) fn store(
     args: &TriageRequest,
     inputs: Inputs,
+    given: &Given,
     session: &Session,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Store> {
     let mut store = Store::new(&args.out, session.setting());
     args.known.iter().try_for_each(|path| add_known(&mut store, path, Scope::Unrefuted))?;
+    given.suspects.iter().for_each(|suspect| store.add_suspect(suspect.clone()));
     if args.inputs.len() == 1 {
         inputs.inherit_known(&mut store);
     }
@@ -219,7 +221,7 @@ pub(super) fn store(
 /// Keeps an earlier triage whose folder is needed.
 pub(super) fn set_aside(out: &Path) -> anyhow::Result<()> {
     // The store goes last, so that a move which is killed is made again.
-    let moved = [OF_ALL_DEFECTS, [CLUSTERS, LIST, JSON, names::STORE]].concat();
+    let moved = [&OF_ALL_DEFECTS[..], &[names::HUNT, CLUSTERS, LIST, JSON, names::STORE]].concat();
     let kept = rendered::set_aside(&out.canonicalize()?, &moved)
         .context("the earlier triage cannot be moved aside: choose a new --out")?;
     say!(

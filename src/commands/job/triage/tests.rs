@@ -10,7 +10,7 @@ fn triaged(
     user: &Interrupt,
     deadline: Option<Instant>,
 ) -> anyhow::Result<List> {
-    super::triaged(args, None, user, &Given { deadline, ..Given::default() })
+    Ok(super::triaged(args, None, user, &Given { deadline, ..Given::default() })?.0)
 }
 
 /// A profile of a solver that is this shell script.

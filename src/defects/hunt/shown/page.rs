@@ -2,11 +2,9 @@
 
 use std::fmt::Write;
 
-use serde::Serialize;
-
 use super::Shown;
-use crate::defects::hunt::outcome::Defect;
-use crate::defects::hunt::report::{Texts, markdown};
+use crate::defects::hunt::findings::Details;
+use crate::defects::hunt::report::{Remarks, Texts, markdown};
 use crate::defects::hunt::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::FindingKind;
@@ -28,7 +26,10 @@ use msf_support::markdown::{fenced, plain};
 const MOST_REPEATED: usize = 4096;
 
 impl Shown<'_> {
-    fn guilty<'p>(&self, provers: &[&'p dyn Prover]) -> Option<(&'p dyn Prover, &Testimony)> {
+    pub(in crate::defects::hunt) fn guilty<'p>(
+        &self,
+        provers: &[&'p dyn Prover],
+    ) -> Option<(&'p dyn Prover, &Testimony)> {
         let name = self.finding.solvers.first()?;
         provers
             .iter()
@@ -61,40 +62,21 @@ impl Shown<'_> {
         self.denied.as_ref().unwrap_or(&self.testimonies)
     }
 
-    pub(crate) fn json(
-        &self,
-        defect: &Defect,
-        support: Option<Support>,
-        generated: bool,
-    ) -> serde_json::Result<String> {
-        #[derive(Serialize)]
-        struct File<'a> {
-            defect: &'a Defect,
-            #[serde(skip_serializing_if = "Option::is_none")]
-            seen: Option<&'a [Testimony]>,
-            testimonies: &'a [Testimony],
-            #[serde(skip_serializing_if = "Option::is_none")]
-            support: Option<Support>,
-            #[serde(skip_serializing_if = "std::ops::Not::not")]
-            generated: bool,
+    /// What `finding.json` has beside the defect.
+    pub(crate) fn list_details(&self, check: AnswerCheck<'_>, is_generated: bool) -> Details {
+        Details {
+            seen: self.is_once().then(|| self.testimonies.clone()),
+            testimonies: self.last_answers().to_vec(),
+            support: self.measure_support(check),
+            generated: is_generated,
         }
-
-        let seen = self.is_once().then_some(&self.testimonies[..]);
-        serde_json::to_string_pretty(&File {
-            defect,
-            seen,
-            testimonies: self.last_answers(),
-            support,
-            generated,
-        })
     }
 
     /// The report.
     pub(super) fn page(
         &self,
         provers: &[&dyn Prover],
-        size_note: Option<&str>,
-        is_generated: bool,
+        remarks: Remarks<'_>,
     ) -> Result<String, PrintError> {
         let guilty = self.guilty(provers);
         let texts = Texts {
@@ -104,13 +86,11 @@ impl Shown<'_> {
             dialect: guilty.map_or(Dialect::SmtLib26, |(prover, _)| prover.dialect()),
             testimonies: self.last_answers(),
             seen: self.is_once().then_some(&self.testimonies),
-            size_note,
-            is_generated,
+            remarks,
         };
-        let (mut page, own) = (
-            markdown(self.found, &texts),
-            guilty.and_then(|(prover, testimony)| as_given(&self.script, prover, testimony).ok()),
-        );
+        let mut page = markdown(self.found, &texts);
+        let own = guilty.and_then(|(prover, said)| as_given(&self.script, prover, said).ok());
+
         if without_own_options(&self.script).is_some() {
             page += "\n\
                      The script has options or tactics of its own. Before you report it, check \
@@ -138,7 +118,7 @@ impl Shown<'_> {
     }
 
     /// How far the guilty solver supports the script; `None` unless a safe mode can tell.
-    pub(crate) fn measure_support(&self, check: AnswerCheck<'_>) -> Option<Support> {
+    fn measure_support(&self, check: AnswerCheck<'_>) -> Option<Support> {
         let (solver, _) = self.guilty(check.provers)?;
         solver.in_default_safe_mode()?;
         Support::measure(&self.script, solver, Judge::new(check.interrupt)).ok()
@@ -153,9 +133,7 @@ impl Shown<'_> {
             return Ok(String::new());
         };
         let said = Testimony::of(safe.as_ref(), &self.script, check.limit, check.interrupt)?;
-        let outcome =
-            |it: &Testimony| (it.answers.clone(), it.model_is_wrong(), it.crash().is_some());
-        let not = if outcome(&said) == outcome(usual) { "" } else { "not " };
+        let not = if said.symptom() == usual.symptom() { "" } else { "not " };
         Ok(format!("\nIt was {not}confirmed in safe mode:\n\n{}", fenced("sh", &said.command)))
     }
 }

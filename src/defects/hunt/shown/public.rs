@@ -2,14 +2,13 @@
 
 use super::Shown;
 use crate::defects::hunt::Found;
-use crate::defects::hunt::source::Case;
+use crate::defects::hunt::report::Remarks;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::AnswerCheck;
+use crate::defects::oracle::suspicion::Grown;
 use crate::defects::reports::names::without_paths;
 use crate::defects::reports::public::Withheld;
 use msf_smt::anonymous::Renaming;
-use msf_smt::semantics::model;
-use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_support::markdown::plain;
 
@@ -20,12 +19,10 @@ pub(crate) struct PublicPage {
 }
 
 impl Shown<'_> {
-    /// The page for others. It adds the solvers' CPU seconds to `seconds`. `is_generated` says that
-    /// the script comes from no file of the user's.
+    /// The page for others. It adds the solvers' CPU seconds to `seconds`.
     pub(crate) fn public_page(
         &self,
-        is_generated: bool,
-        size_note: Option<&str>,
+        remarks: Remarks<'_>,
         check: AnswerCheck<'_>,
         seconds: &mut f64,
     ) -> anyhow::Result<PublicPage> {
@@ -34,18 +31,23 @@ impl Shown<'_> {
             Ok(PublicPage { markdown: without_paths(&page, &solvers), names })
         };
         // An interrupt must not lose the finding.
-        let write = |shown: &Shown<'_>| {
-            let page = shown.page(check.provers, size_note, is_generated)?;
+        let write = |shown: &Shown<'_>, grown: Option<&Grown>| {
+            let page = shown.page(check.provers, Remarks { grown, ..remarks })?;
             anyhow::Ok(page + &shown.in_safe_mode(check).unwrap_or_default())
         };
 
         let mut renaming = Renaming::default();
-        let script = renaming.rename_script(&self.script);
+        let rename = |it: &Grown| Grown { template: it.template.rename(&mut renaming), ..*it };
+        let grown = remarks.grown.map(rename);
+        let script = match &grown {
+            Some(grown) => grown.template.script(grown.size),
+            None => renaming.rename_script(&self.script),
+        };
         let has_words = script.is_none() || renaming.has_met_words();
         // An assignment may keep the literals of assertions that the reduction has removed.
         let assignment = renaming.rename_text(&self.assignment());
-        if is_generated || !(has_words || renaming.has_changed_literals()) {
-            return finish(write(self)?, None);
+        if remarks.is_generated || !(has_words || renaming.has_changed_literals()) {
+            return finish(write(self, remarks.grown)?, None);
         }
         let Some(script) = script else {
             return finish(self.describe_withheld(Withheld::NeedsOriginal), None);
@@ -54,7 +56,7 @@ impl Shown<'_> {
         let found = self.move_to(&script, assignment.as_deref());
         let why = match Shown::asked(&found, &script, check, seconds) {
             Ok(Some(shown)) if !shown.is_once() => {
-                return finish(write(&shown)?, Some(renaming.table()));
+                return finish(write(&shown, grown.as_ref())?, Some(renaming.table()));
             }
             Ok(_) => Withheld::NeedsOriginal,
             Err(OracleError::Interrupted) => Withheld::Unchecked,
@@ -65,15 +67,7 @@ impl Shown<'_> {
 
     /// The same suspicion about another script. The assignment counts only if it satisfies that.
     fn move_to(&self, script: &Script, assignment: Option<&str>) -> Found {
-        let Case { seed, number, tests_options, .. } = self.found.case.clone();
-        let assignment = assignment.filter(|_| self.witness.is_some());
-        let satisfied = assignment
-            .and_then(|text| model::read(text, "", script, Dialect::SmtLib26).ok())
-            .map(|values| Case::satisfied(seed.clone(), number, script.clone(), values))
-            .filter(Case::is_satisfied);
-
-        let mut case = satisfied.unwrap_or_else(|| Case::open(seed, number, script.clone()));
-        case.tests_options = tests_options;
+        let case = self.found.case.move_to(script, assignment.filter(|_| self.witness.is_some()));
 
         // The old models have the user's words.
         let mut testimonies = self.testimonies.clone();
@@ -85,14 +79,7 @@ impl Shown<'_> {
 
     /// The reason of a finding is left out too, because it may quote the script.
     fn describe_withheld(&self, why: Withheld) -> String {
-        let why = match why {
-            Withheld::NeedsOriginal => why.describe(),
-            // A resumed hunt does not come back to a finding.
-            Withheld::Unchecked => {
-                "The script is left out: it has private names or literals, and the hunt was \
-                 stopped before it tried others. A hunt on `reduced.smt2` does that."
-            }
-        };
+        let why = why.describe();
         format!("# {}: {}\n\n{why}\n", self.finding.kind, plain(&self.finding.solvers.join(", ")))
     }
 }

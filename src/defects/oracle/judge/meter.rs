@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::suspicion::Lookout;
 use crate::defects::oracle::unsat_core::unsat_core;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
@@ -18,6 +19,8 @@ pub(crate) struct Meter {
     calls: AtomicU64,
     slow: AtomicU64,
     microseconds: AtomicU64,
+    /// It is told the answers of the counted runs, so that none is dropped.
+    pub(crate) lookout: Lookout,
 }
 
 /// What was spent.

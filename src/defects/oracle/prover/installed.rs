@@ -187,6 +187,12 @@ impl Prover for InstalledProver {
         &self.solver.profile.arguments
     }
 
+    fn with_options(&self, options: &str) -> Option<Box<dyn Prover>> {
+        let mut solver = self.solver.clone();
+        solver.spec.options.extend(options.split(' ').map(str::to_owned));
+        Some(Box::new(InstalledProver::new(solver)))
+    }
+
     fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {
         Some(Box::new(InstalledProver::new(self.solver.in_safe_mode()?)))
     }

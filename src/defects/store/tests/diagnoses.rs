@@ -231,8 +231,14 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
 
 #[test]
 fn a_search_reduces_no_further_script_of_a_cause_while_a_new_one_waits() {
-    let searched =
-        Searched { seconds: 1e3, learns: true, confirms: true, reports: true, generation: Some(9) };
+    let searched = Searched {
+        hunts: false,
+        seconds: 1e3,
+        learns: true,
+        confirms: true,
+        reports: true,
+        generation: Some(9),
+    };
     let reduces_further = |store: &Store| {
         let steps = Plan::of_search(store, searched).steps;
         [Occasion::Doubtful, Occasion::Example, Occasion::Spare]

@@ -20,8 +20,14 @@ fn diagnose(store: &mut Store, atom: &str, release: &str, doubt: Option<Doubt>) 
 }
 
 fn plan_search(store: &Store, seconds: f64) -> Plan {
-    let searched =
-        Searched { seconds, learns: true, confirms: true, reports: true, generation: Some(9) };
+    let searched = Searched {
+        hunts: false,
+        seconds,
+        learns: true,
+        confirms: true,
+        reports: true,
+        generation: Some(9),
+    };
     Plan::of_search(store, searched)
 }
 

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use super::answers::{HuntFolder, write_suspects};
 use super::candidate::Shown;
 use super::files::{list_optional, of_defect, reduced_text};
 use super::own::own_names;
@@ -43,11 +44,15 @@ pub(crate) struct RunFolders {
     root: PathBuf,
     /// What this process has made each folder say.
     written: BTreeMap<Folder, DefectRecord>,
+    /// How many suspects it has written.
+    suspects: Option<usize>,
+    pub(crate) hunt: HuntFolder,
 }
 
 impl RunFolders {
     pub(crate) fn new(root: &Path) -> Self {
-        RunFolders { root: root.to_owned(), written: BTreeMap::new() }
+        let hunt = HuntFolder::new(root.join(names::HUNT));
+        RunFolders { root: root.to_owned(), written: BTreeMap::new(), suspects: None, hunt }
     }
 
     pub(crate) fn root(&self) -> &Path {
@@ -115,7 +120,16 @@ impl RunFolders {
         }
     }
 
+    /// Saves the store and updates `suspects/`.
+    pub(crate) fn update_suspects(&mut self, store: &mut Store) -> Result<(), RecordError> {
+        if store.has_answers() {
+            store.save()?;
+        }
+        write_suspects(store, &self.root, &mut self.suspects)
+    }
+
     fn write(&mut self, store: &mut Store, extent: Extent) -> Result<(), RecordError> {
+        self.update_suspects(store)?;
         if !store.has_candidates() {
             return Ok(());
         }

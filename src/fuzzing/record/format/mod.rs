@@ -13,7 +13,6 @@ mod lcov;
 mod population;
 mod result;
 mod summary;
-mod suspect;
 
 pub(crate) use crate::defects::reports::{DefectRecord, DefectState};
 pub(crate) use blocks::{BlocksRow, ChangedRow};
@@ -30,4 +29,3 @@ pub(crate) use population::PopulationRow;
 pub(crate) use result::ResultRow;
 pub(crate) use summary::Aftermath;
 pub use summary::Summary;
-pub(crate) use suspect::SuspectRow;

@@ -1,15 +1,17 @@
-//! Groups the lost and slower queries by change, in a triage.
+//! Groups the lost and slower queries by change, in a triage that also gets the suspects.
 
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use super::Progress;
-use crate::commands::job::compare::folder::TRIAGE;
+use super::{Progress, suspects};
+use crate::commands::job::compare::folder::{FINDINGS, TRIAGE};
 use crate::commands::job::compare::rounds::Rounds;
+use crate::commands::job::compare::solvers::Build;
 use crate::commands::job::triage::{Extent, Given, Loss, TriageRequest, triaged};
 use crate::defects::compare::{Change, Compared, Pair, Row, Run};
 use crate::defects::oracle::judge::thresholds::{clearly_within, still_slower_than};
+use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::{DefectReport, Doubt, Dropped, Reason};
 use crate::defects::results::script_files_of;
 use crate::defects::store::views::{CLUSTERS, REPORT};
@@ -23,13 +25,18 @@ const LEAST_LIMIT: Duration = Duration::from_millis(500);
 
 pub(super) fn triage(
     compared: &mut Compared,
-    Rounds { request, folder, .. }: &Rounds<'_>,
+    rounds: &Rounds<'_>,
+    builds: &Pair<Build>,
     deadline: Instant,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Progress> {
+    let Rounds { request, folder, .. } = rounds;
+    let suspects = suspects::list(compared, rounds, interrupt)?;
+    let count = suspects.len();
+
     let mut losses: Vec<&mut Row> = compared.queries.iter_mut().collect();
     losses.retain(|row| row.outcome.verdict.is_loss() && !row.known);
-    if losses.is_empty() {
+    if losses.is_empty() && suspects.is_empty() {
         return Ok(Progress::Finished);
     }
     if interrupt.is_set() || Instant::now() >= deadline {
@@ -51,6 +58,9 @@ pub(super) fn triage(
         deadline: Some(deadline),
         log: Arc::clone(&folder.log.runs),
         losses: losses.iter().filter_map(with_loss).collect(),
+        suspects,
+        findings: Some(request.out.join(FINDINGS)),
+        hunt: None,
     };
     let triage = TriageRequest {
         inputs: losses.iter().map(|row| row.file.clone()).collect(),
@@ -68,8 +78,8 @@ pub(super) fn triage(
         extent: Extent::Reports,
     };
 
-    progress!("looking for the causes of {}", counted(losses.len(), "regression"));
-    let list = triaged(&triage, None, interrupt, &given)?;
+    progress!("looking for the causes of {}", counted(losses.len() + count, "regression"));
+    let (list, outcome) = triaged(&triage, None, interrupt, &given)?;
     folder.log.save()?;
 
     for defect in &list.defects {
@@ -81,6 +91,7 @@ pub(super) fn triage(
     note_dropped(&mut losses, &names.zip(0..).collect(), &list.dropped);
 
     compared.changes = list.defects.iter().map(|it| describe(it, &losses)).collect();
+    suspects::note_findings(compared, &outcome, builds.map(|build| build.prover.name()));
     Ok(if list.stopped.is_some() { Progress::Cut } else { Progress::Finished })
 }
 

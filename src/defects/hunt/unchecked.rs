@@ -5,39 +5,65 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
-use crate::commands::job::input::read_script;
-use crate::defects::hunt::outcome::{Outcome, names as hunt_names};
+use super::likeness::Likeness;
+use super::outcome::{Outcome, names as hunt_names};
 use crate::defects::oracle::suspicion::Suspicion;
-use crate::fuzzing::record::format::SuspectRow;
-use crate::fuzzing::record::{read_suspects, suspect_path};
 use msf_support::storage::rendered::write_if_changed;
-use msf_support::storage::{Row, names, read_json, table};
+use msf_support::storage::{RecordError, Row, names, read_json, read_rows, table};
 
 /// The table of probable causes, in the folder of a run's hunt.
-pub(super) const PROBABLE: &str = "probable.csv";
+pub(crate) const PROBABLE: &str = "probable.csv";
 /// A finding without operators says little of a script, so it gives probable causes only after so
 /// many suspects have shown it.
 const QUORUM: usize = 3;
 
-#[derive(Default)]
-pub(in crate::commands::job) struct Unchecked {
+/// A row of `suspects.csv`: a script of a search on which a solver may be wrong.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct SuspectRow {
+    pub id: u32,
+    pub generation: u32,
+    pub suspicion: Suspicion,
+    pub target_result: String,
+    pub reference_result: String,
+    pub class: String,
+}
+
+impl Row for SuspectRow {
+    const COLUMNS: &'static [&'static str] =
+        &["id", "generation", "suspicion", "target_result", "reference_result", "class"];
+}
+
+impl SuspectRow {
+    /// What the suspect is called: its path in the run directory.
+    pub(crate) fn name(&self) -> String {
+        format!("{}/{:06}.smt2", names::SUSPECTS, self.id)
+    }
+
+    /// Those of the run in `root`, in the order in which they were found.
+    pub(crate) fn read_all(root: &Path) -> Result<Vec<SuspectRow>, RecordError> {
+        read_rows(&root.join(names::SUSPECT_TABLE))
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Unchecked {
     /// Those without a probable cause come first. Then the first of every group does, and the
     /// strongest suspicion.
-    pub(super) suspects: Vec<SuspectRow>,
+    pub(crate) suspects: Vec<SuspectRow>,
     /// The ids of the first ones, whose checks give all a probable cause.
-    pub(super) urgent: BTreeSet<u32>,
+    pub(crate) urgent: BTreeSet<u32>,
     /// How many of them the user should be told of. Nothing speaks against an unseen model, so one
     /// script stands for its group.
-    pub(super) notable: usize,
+    pub(crate) notable: usize,
     /// How many of the notable ones probably repeat a finding.
-    pub(super) repeating: usize,
+    pub(crate) repeating: usize,
     probable: Vec<ProbableRow>,
 }
 
 /// A suspect that resembles checked ones.
-#[derive(Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 struct ProbableRow {
     id: u32,
     /// The finding that it probably repeats; `None` if its model is probably right.
@@ -53,7 +79,7 @@ struct Lead<'a> {
     number: &'a str,
     suspect: &'a SuspectRow,
     /// Those of its reduced script.
-    operators: BTreeSet<&'static str>,
+    operators: BTreeSet<&'a str>,
 }
 
 impl Lead<'_> {
@@ -68,18 +94,16 @@ impl Lead<'_> {
 }
 
 impl Unchecked {
-    /// Those of the run in `root`.
-    pub(super) fn read(root: &Path) -> anyhow::Result<Self> {
-        Unchecked::after(root, &read_outcome(root)?)
+    /// Those of a run's suspects that its hunt has left.
+    pub(crate) fn among(suspects: Vec<SuspectRow>, outcome: &Outcome) -> Self {
+        let is_checked = |row: &SuspectRow| outcome.tally.asked.contains_key(&row.name());
+        let (checked, unchecked) = suspects.into_iter().partition::<Vec<_>, _>(is_checked);
+
+        Unchecked::in_order(&checked, unchecked, &list_leads(outcome, &checked))
     }
 
-    /// Those that the run's hunt with this outcome has left.
-    pub(in crate::commands::job) fn after(root: &Path, outcome: &Outcome) -> anyhow::Result<Self> {
-        let (checked, unchecked) = read_suspects(root)?
-            .into_iter()
-            .partition::<Vec<_>, _>(|row| outcome.tally.asked.contains_key(&name_of(root, row)));
-
-        Ok(Unchecked::in_order(&checked, unchecked, &read_leads(root, outcome, &checked)))
+    pub(crate) fn of_run(root: &Path, outcome: &Outcome) -> Result<Self, RecordError> {
+        Ok(Unchecked::among(SuspectRow::read_all(root)?, outcome))
     }
 
     /// A suspect begins a group if it has an operator that no earlier one of its suspicion has.
@@ -143,12 +167,12 @@ impl Unchecked {
     }
 
     /// How many notable ones repeat no finding.
-    pub(in crate::commands::job) fn count_open(&self) -> usize {
+    pub(crate) fn count_open(&self) -> usize {
         self.notable - self.repeating
     }
 
     /// Writes the probable causes into the folder of the run's hunt.
-    pub(super) fn write_probable(&self, root: &Path) -> anyhow::Result<()> {
+    pub(crate) fn write_probable(&self, root: &Path) -> anyhow::Result<()> {
         let path = root.join(names::HUNT).join(PROBABLE);
         if !self.probable.is_empty() || path.exists() {
             write_if_changed(&path, &table::whole(&self.probable, &path)?)?;
@@ -157,20 +181,16 @@ impl Unchecked {
     }
 }
 
-/// One lead for each checked suspect that has shown a finding. A finding that cannot be read has
-/// none.
-fn read_leads<'a>(root: &Path, outcome: &'a Outcome, checked: &'a [SuspectRow]) -> Vec<Lead<'a>> {
-    let by_name: BTreeMap<String, &SuspectRow> =
-        checked.iter().map(|row| (name_of(root, row), row)).collect();
+/// One lead for each checked suspect that has shown a finding.
+fn list_leads<'a>(outcome: &'a Outcome, checked: &'a [SuspectRow]) -> Vec<Lead<'a>> {
+    let by_name: BTreeMap<String, &SuspectRow> = checked.iter().map(|it| (it.name(), it)).collect();
 
     let mut leads = Vec::new();
     for finding in outcome.defects.iter().filter(|it| !it.unfinished && !it.once) {
-        let file = finding.folder(&root.join(names::HUNT)).join(hunt_names::REDUCED);
-        let Ok((script, _)) = read_script(&file) else { continue };
-
         let repeated = outcome.seen.iter().filter(|it| it.defect == finding.number);
         let names: BTreeSet<&String> = repeated.map(|it| &it.seed).chain([&finding.seed]).collect();
-        let operators = script.telling_operators();
+        let mut operators = finding.likeness.as_ref().map(Likeness::operators).unwrap_or_default();
+        operators.extend(finding.operators.iter().map(String::as_str));
         if operators.is_empty() && names.len() < QUORUM {
             continue;
         }
@@ -206,14 +226,9 @@ fn operators_of(row: &SuspectRow) -> impl Iterator<Item = &str> {
     row.class.split(' ').filter_map(|counted| Some(counted.rsplit_once('*')?.0))
 }
 
-pub(in crate::commands::job) fn read_outcome(root: &Path) -> anyhow::Result<Outcome> {
+/// What the checks of the run in `root` have come to.
+pub(crate) fn read_outcome(root: &Path) -> Result<Outcome, RecordError> {
     Ok(read_json(&root.join(names::HUNT).join(hunt_names::HUNT))?.unwrap_or_default())
-}
-
-/// What a suspect is called: its path in the run directory.
-pub(super) fn name_of(root: &Path, row: &SuspectRow) -> String {
-    let path = suspect_path(root, row.id);
-    path.strip_prefix(root).unwrap_or(&path).display().to_string()
 }
 
 #[cfg(test)]

@@ -1,0 +1,212 @@
+//! A finding's script made small, and what is to be said where it could not be.
+
+use super::Found;
+use super::choices::Minimise;
+use super::findings::Progress;
+use super::jury::Jury;
+use super::kept::KeptFinding;
+use super::minimise::{by_bounds, shrunk};
+use super::source::Case;
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::suspicion::Grown;
+use crate::defects::reduce::property::{Judgement, Property, Rigour};
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+use msf_smt::template::Template;
+
+/// A script with no more tokens is reduced as it is. A larger one may be large by repetition.
+const MOST_PLAIN_TOKENS: u64 = 1000;
+
+/// The smallest script that shows a finding.
+#[derive(Debug)]
+pub(super) struct Small {
+    pub(super) script: Script,
+    /// Its template, if the finding needs its size.
+    pub(super) grown: Option<Grown>,
+    /// Why it is no smaller, where that is not for want of a smaller one.
+    pub(super) note: Option<String>,
+    /// Whether more time may make it smaller.
+    pub(super) is_paused: bool,
+}
+
+impl Small {
+    /// The script as it was found.
+    pub(super) fn not_at_all(case: &Case, why: Option<&str>) -> Small {
+        Small {
+            script: case.script.clone(),
+            grown: case.grown.clone().filter(|_| case.script.tokens() > MOST_PLAIN_TOKENS),
+            note: why.map(|why| format!("not reduced: {why}")),
+            is_paused: false,
+        }
+    }
+
+    /// `smaller` if it is smaller than the case's script when it is printed, or else that.
+    fn of(case: &Case, smaller: Script, kept: &KeptFinding<'_>, dialect: Dialect) -> Small {
+        let bytes = |script: &Script| script.to_text(dialect).map_or(usize::MAX, |it| it.len());
+        let why = kept.is_spent().then_some("the budget was used up");
+        let unreduced = Small { is_paused: why.is_some(), ..Small::not_at_all(case, why) };
+
+        if bytes(&smaller) >= bytes(&case.script) {
+            return unreduced;
+        }
+        let note = why.map(|why| format!("only partly reduced: {why}"));
+        Small { script: smaller, grown: None, note, ..unreduced }
+    }
+
+    pub(super) fn save_progress(&self, found: &Found, provers: &[&dyn Prover]) -> Option<Progress> {
+        let witness = found.case.assignment.as_ref().and_then(|_| found.witness(provers));
+        Some(Progress {
+            script: self.script.to_text(Dialect::SmtLib26).ok()?,
+            assignment: witness.and_then(|it| Some(it.carried_to(&self.script)?.model())),
+            grown: self.grown.clone(),
+        })
+    }
+}
+
+impl Jury<'_> {
+    /// The smallest script that still shows the finding: by its template, by STORM's bounds and by
+    /// our reducer, all under the truth.
+    pub(super) fn make_small(&self, found: &Found) -> Result<Small, OracleError> {
+        if self.minimise == Minimise::None {
+            return Ok(Small::not_at_all(&found.case, None));
+        }
+        let Some(kept) = KeptFinding::of(found, self.check.provers, self.check.limit, self.left)
+        else {
+            return Ok(Small::not_at_all(&found.case, Some("its evidence is missing")));
+        };
+
+        let small = self.reduce(found, &kept);
+        self.charge(kept.spent());
+        small
+    }
+
+    fn reduce(&self, found: &Found, kept: &KeptFinding<'_>) -> Result<Small, OracleError> {
+        let case = &found.case;
+        let interrupt = self.check.interrupt;
+        let is_guilty = |it: &&&dyn Prover| found.finding.solvers[0] == it.name();
+        let guilty = self.check.provers.iter().find(is_guilty);
+        let dialect = guilty.map_or(Dialect::SmtLib26, |it| it.dialect());
+
+        let mut script = case.script.clone();
+        if self.minimise != Minimise::Reduction {
+            script = by_bounds(case, self.storm.0, kept, self.storm.1, interrupt)?;
+        }
+        if self.minimise == Minimise::Bounds {
+            return Ok(Small::of(case, script, kept, dialect));
+        }
+
+        if let Some(grown) = self.reduce_template(&script, case.grown.as_ref(), kept)? {
+            script = grown.script();
+            if script.tokens() > MOST_PLAIN_TOKENS {
+                let small = Small::of(case, script.clone(), kept, dialect);
+                return Ok(Small { script, grown: Some(grown), ..small });
+            }
+        }
+
+        // What was found by bounds holds; what came with the finding may be seen once only.
+        match shrunk(&script, kept, dialect, interrupt) {
+            Ok(Some(reduction)) => Ok(Small::of(case, reduction.script, kept, dialect)),
+            Ok(None) if script == case.script && !kept.is_spent() && !interrupt.is_set() => {
+                Ok(Small::not_at_all(case, Some("the first check of its reduction failed")))
+            }
+            Ok(None) | Err(OracleError::Interrupted) => Ok(Small::of(case, script, kept, dialect)),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// The simplest template of a large script that shows the finding, at its least size. Sizes are
+    /// only halved, because a stack may or may not overflow near the least depth.
+    fn reduce_template(
+        &self,
+        script: &Script,
+        known: Option<&Grown>,
+        kept: &KeptFinding<'_>,
+    ) -> Result<Option<Grown>, OracleError> {
+        let interrupt = self.check.interrupt;
+        let find_holding = |candidates: &mut dyn Iterator<Item = Grown>| {
+            for grown in candidates.take_while(|_| !kept.is_spent()) {
+                match kept.judge(&grown.script(), Rigour::Whole, interrupt) {
+                    Ok(Judgement::Holds) => return Ok(Some(grown)),
+                    Ok(_) => {}
+                    Err(OracleError::Interrupted) => break,
+                    Err(error) => return Err(error),
+                }
+            }
+            Ok(None)
+        };
+
+        let first = match known {
+            Some(known) => Some(known.clone()),
+            None if script.tokens() <= MOST_PLAIN_TOKENS => None,
+            None => {
+                let inferred = Template::find_in(script).into_iter();
+                find_holding(&mut inferred.map(|(template, size)| Grown { template, size }))?
+            }
+        };
+        let Some(mut best) = first else { return Ok(None) };
+
+        loop {
+            let Grown { template, size } = best.clone();
+            let simpler = template.simpler().into_iter().map(|template| Grown { template, size });
+            let half = (size > 1).then_some(Grown { template, size: size / 2 });
+
+            match find_holding(&mut half.into_iter().chain(simpler))? {
+                Some(smaller) => best = smaller,
+                None => return Ok(Some(best)),
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+    use crate::defects::oracle::correctness::{Finding, FindingKind};
+    use crate::defects::oracle::scripted::Scripted;
+    use crate::defects::oracle::testimony::Testimony;
+    use msf_solvers::solver::answer::Answer;
+    use msf_solvers::solver::process::Interrupt;
+
+    /// Crashes always.
+    const FRAGILE: Scripted = Scripted::new("fragile", |_| Answer::Crash("signal 11".to_owned()));
+
+    #[test]
+    fn a_result_that_is_not_smaller_gives_way_to_the_script_as_found() {
+        let limit = Duration::from_secs(1);
+        let original = Script::read("(declare-const p Bool)(assert p)(check-sat)");
+        let larger = Script::read("(declare-const p Bool)(assert (and p p))(check-sat)");
+        let testimony =
+            Testimony::of(&FRAGILE, &original, limit, &Interrupt::new()).expect("nothing is run");
+        let finding = Finding {
+            kind: FindingKind::Crash,
+            solvers: vec!["fragile".to_owned()],
+            because: String::new(),
+            evidence: Vec::new(),
+        };
+        let case = Case::open("seed".to_owned(), 1, original.clone());
+        let found = Found { case, testimonies: vec![testimony], finding };
+        let kept =
+            |left| KeptFinding::of(&found, &[&FRAGILE], limit, left).expect("its solver is there");
+        let small = |one: &Script, other: &Script, left| {
+            let case = Case::open(String::new(), 1, one.clone());
+            let small = Small::of(&case, other.clone(), &kept(left), Dialect::SmtLib26);
+            (small.script == *other, small.note)
+        };
+        let spent = Some(Duration::ZERO);
+        let note = |text: &str| Some(text.to_owned());
+        assert_eq!(
+            small(&original, &larger, spent),
+            (false, note("not reduced: the budget was used up"))
+        );
+        assert_eq!(small(&original, &larger, None), (false, None));
+        assert_eq!(small(&larger, &original, None), (true, None));
+        assert!(
+            small(&larger, &original, spent)
+                .1
+                .is_some_and(|note| note.starts_with("only partly reduced"))
+        );
+    }
+}

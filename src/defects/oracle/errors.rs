@@ -1,0 +1,56 @@
+//! An error during solving: a solver reads a script, and then ends a query with an error.
+
+use super::OracleError;
+use super::correctness::{Finding, FindingKind};
+use super::each_query::AnswerCheck;
+use super::model::is_question;
+use super::prover::{Prover, Question};
+use super::testimony::Testimony;
+use msf_smt::smtlib::script::Script;
+
+impl AnswerCheck<'_> {
+    /// The findings about the solvers that refuse only the queries of a script which another one
+    /// answers. The CPU seconds of the further runs are added to `seconds`.
+    pub(crate) fn find_errors(
+        self,
+        script: &Script,
+        said: &[Testimony],
+        seconds: &mut f64,
+    ) -> Result<Vec<Finding>, OracleError> {
+        let mut findings = Vec::new();
+        let Some(answering) = said.iter().find(|it| it.timed.answer.is_solved()) else {
+            return Ok(findings);
+        };
+
+        for (prover, testimony) in self.provers.iter().zip(said) {
+            let Testimony { solver, timed, .. } = testimony;
+            if timed.answer.is_refusal() && self.reads(*prover, script, seconds)? {
+                findings.push(Finding {
+                    kind: FindingKind::Error,
+                    solvers: vec![solver.clone()],
+                    because: format!(
+                        "{solver} ends a query with an error, and {} answers it",
+                        answering.solver
+                    ),
+                    evidence: vec![timed.answer.detail().to_owned()],
+                });
+            }
+        }
+        Ok(findings)
+    }
+
+    /// Whether a solver takes the script without its queries.
+    pub(crate) fn reads(
+        self,
+        prover: &dyn Prover,
+        script: &Script,
+        seconds: &mut f64,
+    ) -> Result<bool, OracleError> {
+        let mut unasked = script.clone();
+        unasked.commands.retain(|it| !is_question(it));
+
+        let timed = prover.ask(&Question::new(&unasked, self.limit), self.interrupt)?.timed;
+        *seconds += timed.cpu_seconds;
+        Ok(!timed.answer.is_refusal())
+    }
+}

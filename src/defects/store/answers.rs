@@ -1,0 +1,270 @@
+//! The store's suspects, and the findings that they have led to.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, OnceLock};
+
+use serde::{Deserialize, Serialize};
+
+use super::event::{Event, Stored};
+use super::state::Store;
+use super::steps::Hearing;
+use crate::defects::hunt::Tally;
+use crate::defects::hunt::findings::{Fact, Findings};
+use crate::defects::hunt::outcome::Outcome;
+use crate::defects::hunt::source::Case;
+use crate::defects::hunt::unchecked::{SuspectRow, Unchecked};
+use crate::defects::oracle::suspicion::{Grown, Incident, Subject, Suspicion};
+use crate::defects::shape::class_of;
+use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::script::Script;
+
+/// A search keeps so many suspects of one suspicion, which is more than a night can check.
+const MOST_OF_SEARCH: usize = 1000;
+/// A template at its size can have megabytes, so it is kept only among the first so many.
+const MOST_FOR_TEMPLATES: usize = 200;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum AnswerFact {
+    Suspected(Box<Suspect>),
+    /// What a step has asked and spent.
+    Counted(Box<Tally>),
+    Found(Fact),
+}
+
+/// A script on which a solver may be wrong.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Suspect {
+    pub(crate) name: String,
+    pub(crate) source: Source,
+    /// Most suspects are never checked, so they stay text. A template has none.
+    pub(crate) text: String,
+    pub(crate) dialect: Dialect,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) grown: Option<Grown>,
+    /// Whether it has none of a user's words.
+    pub(crate) is_generated: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Source {
+    Search(SuspectRow),
+    /// A step on the triage's input of this name.
+    Step(Suspicion),
+    Comparison,
+}
+
+impl Suspect {
+    /// `None` if the dialect cannot spell the script.
+    pub(crate) fn new(
+        name: String,
+        source: Source,
+        script: &Script,
+        dialect: Dialect,
+    ) -> Option<Self> {
+        let text = script.to_text(dialect).ok()?;
+        Some(Suspect { name, source, text, dialect, grown: None, is_generated: false })
+    }
+
+    pub(super) fn row(&self) -> Option<&SuspectRow> {
+        if let Source::Search(row) = &self.source { Some(row) } else { None }
+    }
+
+    pub(super) fn script(&self) -> Script {
+        match &self.grown {
+            Some(grown) => grown.script(),
+            None => Stored::read(&self.text, self.dialect).unwrap_or_default().0,
+        }
+    }
+
+    /// `None` if it has no query.
+    pub(super) fn case(&self) -> Option<Case> {
+        let mut case = Case::unchanged(self.name.clone(), &self.script())?;
+        case.seeks_errors = self.source == Source::Comparison;
+        case.grown.clone_from(&self.grown);
+        Some(case)
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Answers {
+    pub(super) suspects: Vec<Suspect>,
+    positions: BTreeMap<String, usize>,
+    /// The structural classes of a search's suspects.
+    classes: BTreeMap<Suspicion, BTreeSet<String>>,
+    pub(super) tally: Tally,
+    /// A running step shares them.
+    pub(super) findings: Arc<Findings>,
+    /// The order of a search's unchecked suspects.
+    queue: OnceLock<Unchecked>,
+    /// One step runs at a time, because each must know the findings of those before it.
+    pub(super) is_running: bool,
+    /// The findings whose reduction this process has continued.
+    pub(super) continued: BTreeSet<usize>,
+}
+
+impl Answers {
+    pub(super) fn apply(&mut self, fact: AnswerFact) {
+        self.queue.take();
+        match fact {
+            AnswerFact::Counted(tally) => self.tally.add(*tally),
+            AnswerFact::Found(fact) => Arc::make_mut(&mut self.findings).apply(fact),
+            AnswerFact::Suspected(suspect) => {
+                if let Some(row) = suspect.row() {
+                    self.classes.entry(row.suspicion).or_default().insert(row.class.clone());
+                }
+                self.positions.insert(suspect.name.clone(), self.suspects.len());
+                self.suspects.push(*suspect);
+            }
+        }
+    }
+
+    pub(super) fn list_rows(&self) -> Vec<SuspectRow> {
+        self.suspects.iter().filter_map(Suspect::row).cloned().collect()
+    }
+
+    /// What `hunt.json` says of the suspects.
+    pub(super) fn sum_up(&self) -> Outcome {
+        Outcome {
+            complete: true,
+            tally: self.tally.clone(),
+            defects: self.findings.list_defects(),
+            seen: self.findings.seen().to_vec(),
+            ..Outcome::default()
+        }
+    }
+
+    /// The position of the suspect or finding that is next for this step.
+    pub(super) fn next_for(&self, hearing: Hearing) -> Option<usize> {
+        let queue =
+            || self.queue.get_or_init(|| Unchecked::among(self.list_rows(), &self.sum_up()));
+        let is_open = |it: &Suspect| it.row().is_none() && !self.tally.asked.contains_key(&it.name);
+
+        let row = match hearing {
+            _ if self.is_running => None,
+            Hearing::Users => return self.suspects.iter().position(is_open),
+            Hearing::Paused => {
+                let mut reports = self.findings.reports().iter().enumerate();
+                let paused =
+                    reports.find(|(at, it)| it.progress.is_some() && !self.continued.contains(at));
+                return paused.map(|(position, _)| position);
+            }
+            Hearing::Urgent => {
+                queue().suspects.first().filter(|it| queue().urgent.contains(&it.id))
+            }
+            Hearing::Spare => queue().suspects.first(),
+        };
+        self.positions.get(&row?.name()).copied()
+    }
+}
+
+impl Store {
+    pub(crate) fn findings(&self) -> &Findings {
+        &self.answers.findings
+    }
+
+    pub(crate) fn has_answers(&self) -> bool {
+        !self.answers.suspects.is_empty() || !self.findings().reports().is_empty()
+    }
+
+    /// CPU seconds of solvers for the steps on suspects and findings.
+    pub(crate) fn answer_seconds(&self) -> f64 {
+        self.answers.tally.spent().as_secs_f64()
+    }
+
+    pub(crate) fn sum_up_answers(&self) -> Outcome {
+        self.answers.sum_up()
+    }
+
+    /// Returns a line of progress if the fact is a report.
+    pub(crate) fn note_answer(&mut self, fact: AnswerFact) -> Option<String> {
+        let sighting = match &fact {
+            AnswerFact::Found(Fact::Reported(report)) => Some(report.sighting.clone()),
+            _ => None,
+        };
+        self.append(Event::Answer(fact));
+        Some(self.findings().find(&sighting?)?.defect.describe())
+    }
+
+    /// Adds a suspect, unless it has one of that name.
+    pub(crate) fn add_suspect(&mut self, suspect: Suspect) {
+        if !self.answers.positions.contains_key(&suspect.name) {
+            self.note_answer(AnswerFact::Suspected(Box::new(suspect)));
+        }
+    }
+
+    /// Adds a search's script with this number and generation, if it is the first of its class.
+    pub(crate) fn add_incident(
+        &mut self,
+        incident: Incident,
+        bred_as: (u32, u32),
+        is_generated: bool,
+    ) {
+        let Incident { subject, suspicion, results: [target_result, reference_result] } = incident;
+        let (class, most) = match &subject {
+            Subject::Script(script) => (class_of(script), MOST_OF_SEARCH),
+            Subject::Grown(grown) => (class_of(&grown.template.example()), MOST_FOR_TEMPLATES),
+        };
+        let known = self.answers.classes.get(&suspicion);
+        if known.is_some_and(|it| it.len() >= most || it.contains(&class)) {
+            return;
+        }
+
+        let (id, generation) = bred_as;
+        let row = SuspectRow { id, generation, suspicion, target_result, reference_result, class };
+        self.add_subject(row.name(), Source::Search(row), subject, is_generated);
+    }
+
+    /// Adds what a step on a slow script has met.
+    pub(super) fn add_incident_of(&mut self, id: usize, incident: Incident) {
+        let entry = &self.entries[self.whole(id)];
+        let found = &entry.found;
+        let generation = entry.search.as_ref().map_or(0, |it| it.generation);
+
+        match &found.bred_as {
+            _ if found.is_known() => {}
+            Some((id, _)) => self.add_incident(incident, (*id, generation), found.is_generated),
+            None => {
+                let source = Source::Step(incident.suspicion);
+                self.add_subject(found.name.clone(), source, incident.subject, found.is_generated);
+            }
+        }
+    }
+
+    fn add_subject(&mut self, name: String, source: Source, subject: Subject, is_generated: bool) {
+        let (script, grown) = match subject {
+            Subject::Script(script) => (script, None),
+            Subject::Grown(grown) => (Script::new(), Some(grown)),
+        };
+        if let Some(suspect) = Suspect::new(name, source, &script, self.setting().dialect) {
+            self.add_suspect(Suspect { grown, is_generated, ..suspect });
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::defects::store::tests::empty;
+
+    #[test]
+    fn a_class_has_one_suspect_of_each_suspicion_and_a_saved_store_knows_it() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let add = |store: &mut Store, id, suspicion, text| {
+            let subject = Subject::Script(Script::read(text));
+            let incident = Incident { subject, suspicion, results: Default::default() };
+            store.add_incident(incident, (id, 0), true);
+        };
+
+        let mut store = empty(folder.path());
+        add(&mut store, 1, Suspicion::Contradiction, "(assert (< 1 2))(check-sat)");
+        store.save().expect("a file");
+
+        let mut store = Store::read(folder.path()).expect("a file").expect("a store");
+        add(&mut store, 2, Suspicion::Contradiction, "(assert (< 3 4))(check-sat)");
+        add(&mut store, 3, Suspicion::Crash, "(assert (< 3 4))(check-sat)");
+        assert_eq!(Vec::from_iter(store.answers.list_rows().iter().map(|it| it.id)), [1, 3]);
+        assert_eq!(store.answers.next_for(Hearing::Urgent), Some(1), "a crash comes first");
+    }
+}
