@@ -13,5 +13,7 @@ pub(crate) mod reports; // the texts of reports, lists and issues
 pub(crate) mod hunt; // the search for wrong answers and crashes
 pub(crate) mod store; // slow scripts → one defect per cause
 pub(crate) mod results; // what a path that a user names is, and what it holds
+pub(crate) mod identity; // whether defects of different runs have one cause
+pub(crate) mod decisions; // what maintainers have decided on causes
 pub(crate) mod compare; // what another version does to a user's queries
 pub(crate) mod guard; // defects as regression tests: pass or fail, bisection, export

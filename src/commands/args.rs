@@ -15,6 +15,7 @@ use crate::commands::exit::Status;
 use crate::commands::job::guard::bisect::Bisect;
 use crate::commands::job::guard::export::Export;
 use crate::commands::job::guard::regress::Regress;
+use crate::commands::job::mark::Mark;
 use msf_solvers::solver::executor::Choice;
 use msf_solvers::solver::process::Interrupt;
 
@@ -165,6 +166,8 @@ enum Verb {
     Bisect(Bisect),
     /// Export defects as regression tests for Z3 or cvc5
     Export(Export),
+    /// Record a decision on a defect, so that it fails no check
+    Mark(Mark),
 }
 
 impl Verb {
@@ -204,6 +207,7 @@ impl Verb {
             Verb::Regress(args) => return args.run(interrupt, output),
             Verb::Bisect(args) => args.run(interrupt, output)?,
             Verb::Export(args) => args.run(interrupt, output)?,
+            Verb::Mark(args) => args.run(output)?,
         }
         Ok(Status::Done)
     }
@@ -215,6 +219,7 @@ impl Verb {
             self,
             Status(_)
                 | Report(_)
+                | Verb::Mark(_)
                 | Generate(_)
                 | Mutate(_)
                 | Check(_)

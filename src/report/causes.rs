@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use super::history::{History, Sighting};
 use super::study::{Distinct, Run, Study};
 use crate::defects::reports::{CauseReport, Doubt};
 use crate::defects::store::{OfRun, Signature, across_runs};
@@ -13,6 +14,8 @@ use msf_smt::smtlib::parser::{ParseOptions, parse};
 pub(super) struct Reported<'a> {
     pub(super) run: &'a Run,
     pub(super) number: usize,
+    /// The number of its cause on the page. Each of several runs counts from 1.
+    pub(super) shown_as: usize,
     pub(super) script: &'a str,
     /// Where its report is.
     pub(super) folder: PathBuf,
@@ -38,10 +41,27 @@ pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
         .iter()
         .map(|it| OfRun { run: &it.run.root, target: &it.run.config.target, key: it.key.clone() })
         .collect();
-    across_runs(&compared)
-        .iter()
-        .map(|cause| cause.iter().map(|&it| defects[it].clone()).collect())
-        .collect()
+    let is_single = study.runs().count() == 1;
+    let show = |(cause, place): (&Vec<usize>, usize)| {
+        let shown_as = if is_single { defects[cause[0]].number } else { place };
+        cause.iter().map(|&it| Reported { shown_as, ..defects[it].clone() }).collect()
+    };
+    across_runs(&compared).iter().zip(1..).map(show).collect()
+}
+
+/// The slow causes of a history that are not fixed, under its numbers.
+pub(super) fn of_history<'a>(history: &History<'a>) -> Vec<Vec<Reported<'a>>> {
+    let mut causes = Vec::new();
+    for cause in history.causes.iter().filter(|it| it.fixed.is_none()) {
+        let find =
+            |it: &Sighting<'a>| of_run(it.night).into_iter().find(|own| own.folder == it.folder);
+        let defects = cause.sightings.iter().filter_map(find);
+        causes.push(Vec::from_iter(defects.map(|it| Reported { shown_as: cause.number, ..it })));
+    }
+
+    causes.retain(|it| !it.is_empty());
+    causes.sort_by_key(|it| it[0].doubt());
+    causes
 }
 
 /// The possible causes that triages list, but have not confirmed.
@@ -51,6 +71,7 @@ pub(super) fn unconfirmed(study: &Study) -> impl Iterator<Item = Reported<'_>> {
         open.map(move |it| Reported {
             run,
             number: it.number,
+            shown_as: it.number,
             script: &it.script,
             folder: cluster(run, it),
             triaged: Some(it),
@@ -64,7 +85,7 @@ fn cluster(run: &Run, defect: &Distinct) -> PathBuf {
     run.clusters.join(format!("{:03}", defect.number))
 }
 
-fn of_run(run: &Run) -> Vec<Reported<'_>> {
+pub(super) fn of_run(run: &Run) -> Vec<Reported<'_>> {
     let listed: Vec<&Distinct> =
         run.triaged.iter().flat_map(|it| &it.defects).filter(|it| it.is_confirmed()).collect();
     let reported = |number: usize, script, folder| {
@@ -73,7 +94,7 @@ fn of_run(run: &Run) -> Vec<Reported<'_>> {
             Some(Signature::of(&parse(script, "", &ParseOptions::default()).ok()?).key())
         });
         let triaged = listed.iter().find(|it| it.number == number).copied();
-        Reported { run, number, script, folder, triaged, cause, key }
+        Reported { run, number, shown_as: number, script, folder, triaged, cause, key }
     };
     if run.counts_by_triage {
         return listed.iter().map(|it| reported(it.number, &it.script, cluster(run, it))).collect();

@@ -12,8 +12,8 @@ use msf_support::storage::RecordError;
 pub(crate) enum ReportError {
     /// A folder holds neither a run nor an experiment.
     #[error(
-        "{path} is neither a run directory (with config.toml and evaluations.csv) nor an \
-         experiment (with runs/ARM/NNN); a triage has its reports in triage.md, a hunt in \
+        "{path} is neither a run directory (with config.toml and evaluations.csv), a folder \
+         of those, nor an experiment (with runs/ARM/NNN); a triage has its reports in triage.md, a hunt in \
          findings/, and a comparison in compare.html"
     )]
     NotResults {

@@ -4,6 +4,7 @@ mod causes;
 mod defects;
 mod error;
 mod escape;
+pub(crate) mod history;
 pub(crate) mod junit;
 pub(crate) mod figure;
 mod page;
@@ -19,12 +20,13 @@ use rayon::prelude::*;
 pub(crate) use error::ReportError;
 
 use crate::defects::compare::Compared;
+use crate::defects::decisions::Decisions;
 use crate::defects::matrix::Matrix;
 use crate::defects::reports::growth::GrowthReport;
 use figure::Figure;
 use figure::png;
 use figure::svg::{self, Styles};
-use msf_support::storage::{RecordError, write_atomically};
+use msf_support::storage::{RecordError, RunDirectory, write_atomically};
 use plots::Plots;
 use study::Study;
 
@@ -45,18 +47,38 @@ pub(crate) struct Written {
     pub runs: usize,
     /// Of these, how many are not finished.
     pub unfinished: usize,
+    /// Whether the page waits for a later one.
+    pub reloads: bool,
+}
+
+/// What a page shows beside the records.
+#[derive(Clone, Copy)]
+pub(crate) struct View<'a> {
+    pub(crate) decisions: &'a Decisions,
+    /// Whether it loads itself again while a search is running.
+    pub(crate) reloads: bool,
 }
 
 /// Reports on run directories and experiments: writes `report.html` and `plots/` in `out`, over
 /// those of an earlier report. The same records give the same bytes.
-pub(crate) fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportError> {
+pub(crate) fn write(
+    folders: &[PathBuf],
+    out: &Path,
+    view: View<'_>,
+) -> Result<Written, ReportError> {
     let study = Study::read(folders)?;
+    let is_running = study
+        .runs()
+        .map(|it| &it.root)
+        .chain(&study.not_begun)
+        .any(|it| RunDirectory::is_in_use(it));
+    let view = View { reloads: view.reloads && is_running, ..view };
     let plots = Plots::of(&study);
 
     // The page comes first, because it shows whose the plots are.
     let page = out.join(PAGE);
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
-    write_atomically(&page, page::html(&study, &plots, out)?.as_bytes())?;
+    write_atomically(&page, page::html(&study, &plots, out, view)?.as_bytes())?;
 
     let folder = out.join(PLOTS);
     std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
@@ -79,6 +101,7 @@ pub(crate) fn write(folders: &[PathBuf], out: &Path) -> Result<Written, ReportEr
         arms: study.arms.len(),
         runs: study.runs().count(),
         unfinished: study.runs().filter(|run| !run.is_finished()).count(),
+        reloads: view.reloads,
     })
 }
 
@@ -103,7 +126,7 @@ pub(crate) fn write_comparison(compared: &Compared, out: &Path) -> Result<(), Re
 
     let figures = plots::compared::figures(compared);
     figures.iter().try_for_each(|figure| write_figure(figure, &folder))?;
-    let page = page::compared::html(compared, &figures);
+    let page = page::compared::html(compared, &figures, out);
     Ok(write_atomically(&out.join(COMPARISON_PAGE), page.as_bytes())?)
 }
 

@@ -93,7 +93,15 @@ pub(crate) fn unfinish(root: &Path) {
 /// Reports on folders; the result and the page.
 pub(crate) fn report(folders: &[&Path], out: &Path) -> (Written, String) {
     let folders: Vec<_> = folders.iter().map(|folder| (*folder).to_owned()).collect();
-    let written = report::write(&folders, out).expect("a report");
+    let written = report::write(
+        &folders,
+        out,
+        crate::report::View {
+            decisions: &crate::defects::decisions::Decisions::default(),
+            reloads: false,
+        },
+    )
+    .expect("a report");
     let page = fs::read_to_string(&written.page).expect("the page");
     (written, page)
 }

@@ -596,7 +596,15 @@ fn damage_is_named_and_other_folders_are_refused() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
     let refused = |path: &Path| {
-        crate::report::write(&[path.to_owned()], &folder.path().join("out")).unwrap_err()
+        crate::report::write(
+            &[path.to_owned()],
+            &folder.path().join("out"),
+            crate::report::View {
+                decisions: &crate::defects::decisions::Decisions::default(),
+                reloads: false,
+            },
+        )
+        .unwrap_err()
     };
     assert!(matches!(refused(folder.path()), ReportError::NotResults { .. }));
     make_run(&root, "default", 1);

@@ -12,7 +12,7 @@ const TASKS: [(&str, &[&str]); 5] = [
         "Understand defects",
         &["triage", "reduce", "explain", "matrix", "report", "evaluate", "similarity"],
     ),
-    ("Guard a repository", &["regress", "bisect", "export"]),
+    ("Guard a repository", &["regress", "bisect", "export", "mark"]),
     ("Make and check scripts", &["generate", "mutate", "check", "convert", "eval"]),
     ("Papers and setup", &["experiment", "setup", "solvers", "completions", "manual"]),
 ];

@@ -10,6 +10,7 @@ use anyhow::Context;
 use super::closing::{offer, see};
 use crate::commands::exit::Status;
 use crate::commands::job::compare::{self as job, CompareRequest, Depth, Ended};
+use crate::commands::job::decisions::DecisionsFile;
 use crate::commands::job::write_json;
 use crate::defects::compare::{Compared, Pair};
 use msf_solvers::solver::process::Interrupt;
@@ -81,6 +82,8 @@ pub(crate) struct CompareArgs {
     /// query is unsettled, unreadable or refused by both, or none is compared
     #[arg(long, help_heading = "Output")]
     fail_on_regression: bool,
+    #[command(flatten)]
+    decisions: DecisionsFile,
     /// Print the result as JSON
     #[arg(long, help_heading = "Output")]
     json: bool,
@@ -121,6 +124,7 @@ pub(crate) fn run(
     interrupt: &Interrupt,
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
+    args.decisions.put_in_force()?;
     let request = args.request();
     let mut print = |text: String| {
         if args.json {

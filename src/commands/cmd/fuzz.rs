@@ -10,6 +10,7 @@ use anyhow::{Context, bail};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 
 use crate::commands::exit::Status;
+use crate::commands::job::decisions::DecisionsFile;
 use crate::commands::job::fuzz::{self as job, Afterwards, Asked, Course, known_texts};
 use crate::commands::job::place::first_free;
 use crate::defects::oracle::model_search;
@@ -234,6 +235,8 @@ pub(crate) struct Arguments {
     /// then leaves out only confirmed causes. Code 5 is as with --fail-on-defect
     #[arg(long, conflicts_with_all = ["replay", "fail_on_defect"], help_heading = OUTPUT)]
     pub(crate) fail_on_regression: bool,
+    #[command(flatten)]
+    decisions: DecisionsFile,
     /// Print the summary as JSON
     #[arg(long, help_heading = OUTPUT)]
     pub(crate) json: bool,
@@ -368,6 +371,7 @@ pub(crate) fn run(
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
     note::show_only_a_few();
+    args.decisions.put_in_force()?;
 
     let out = args.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
     let fuzzed = job::run(|| args.course(&out), &args.afterwards(), interrupt)

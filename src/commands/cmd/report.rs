@@ -2,24 +2,31 @@
 
 use std::io::Write;
 use std::path::PathBuf;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail};
 use serde::Serialize;
 
+use crate::commands::job::decisions::{DecisionsFile, in_force};
 use crate::commands::job::place::check_folder_of_page;
-use crate::report::{self, Written};
+use crate::report::{self, View, Written};
 
 /// What `--help` prints below the options.
 const EXAMPLES: &str = "\
 Examples:
   mulstringfuzz report runs/z3                           # runs/z3/report/report.html
+  mulstringfuzz report nights --watch                    # each defect once, kept up to date
   mulstringfuzz report runs/a runs/b --out comparison    # two search variants, side by side";
+
+/// `--watch` pauses at least so long, and so many times as long as it has worked.
+const LEAST_PAUSE: Duration = Duration::from_secs(10);
+const PAUSE_FACTOR: u32 = 20;
 
 /// Write one self-contained HTML report on runs, with all plots as SVG, PNG and CSV beside it.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct ReportArgs {
-    /// Run directories, or experiments (with run directories runs/ARM/NNN); several are compared
+    /// Run directories, a folder of nights, or experiments; several are compared
     #[arg(value_name = "DIR", required = true)]
     pub folders: Vec<PathBuf>,
     /// Where report.html and plots/ go; an earlier report there is replaced [default: DIR/report
@@ -29,6 +36,11 @@ pub(crate) struct ReportArgs {
     /// Print the paths of the page and the plots as JSON
     #[arg(long)]
     pub json: bool,
+    /// Keep the page up to date until no search is running
+    #[arg(long)]
+    pub watch: bool,
+    #[command(flatten)]
+    decisions: DecisionsFile,
 }
 
 /// The result.
@@ -58,8 +70,20 @@ pub(crate) fn run(args: &ReportArgs, output: &mut dyn Write) -> anyhow::Result<(
         (None, _) => bail!("several DIRs need --out FOLDER for their common report"),
     };
     check_folder_of_page(&out, "a report", report::PAGE, report::MARK)?;
-    let written = report::write(&args.folders, &out)?;
-    print(&written, args.json, output).context("cannot print the report's path")
+    args.decisions.put_in_force()?;
+    let view = View { decisions: in_force(), reloads: args.watch };
+
+    let mut began = Instant::now();
+    let mut written = report::write(&args.folders, &out, view)?;
+    print(&written, args.json, output).context("cannot print the report's path")?;
+    output.flush()?;
+
+    while written.reloads {
+        std::thread::sleep(LEAST_PAUSE.max(PAUSE_FACTOR * began.elapsed()));
+        began = Instant::now();
+        written = report::write(&args.folders, &out, view)?;
+    }
+    Ok(())
 }
 
 fn print(written: &Written, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {

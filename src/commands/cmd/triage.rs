@@ -3,16 +3,18 @@
 
 use std::io::Write;
 use std::num::NonZeroUsize;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::Context;
 
 use super::closing::{from_old_to_new, offer, see};
 use crate::commands::exit::Status;
+use crate::commands::job::decisions::DecisionsFile;
 use crate::commands::job::reference::default_reference;
 use crate::commands::job::triage::defaults::{Defaults, choose_reference};
 use crate::commands::job::triage::{self as job, Extent, TriageRequest};
+use crate::defects::hunt::outcome::names::REPORT as FINDING_REPORT;
 use crate::defects::store::views::{List, pages};
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
@@ -106,6 +108,8 @@ pub(crate) struct TriageArgs {
     /// Print the result as JSON: the defects, and what was dropped and why
     #[arg(long, help_heading = OUTPUT)]
     pub json: bool,
+    #[command(flatten)]
+    decisions: DecisionsFile,
 }
 
 impl TriageArgs {
@@ -159,7 +163,7 @@ fn next(request: &TriageRequest, list: &List) -> Option<Offer> {
     // This needs no reference that answers.
     let perturbed = matrix(*limit).on(inputs).with("--perturb", [4]).with("--solver", [target]);
     let is_one_script = matches!(&inputs[..], [script] if script.is_file());
-    (is_one_script && list.stopped.is_none()).then_some(perturbed)
+    (is_one_script && list.stopped.is_none() && list.findings.is_empty()).then_some(perturbed)
 }
 
 /// Triages the scripts, and prints the list of defects to `output`.
@@ -168,12 +172,14 @@ pub(crate) fn run(
     interrupt: &Interrupt,
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
+    args.decisions.put_in_force()?;
     let (request, spent) = args.request(interrupt)?;
     let budget = request.budget.map(|budget| budget.saturating_sub(spent));
     let list = job::listed(&TriageRequest { budget, ..request.clone() }, interrupt)?;
     let printed = if args.json { list.json() + "\n" } else { list.brief() };
 
     output.write_all(printed.as_bytes()).context("cannot print the list")?;
+    see(list.findings.iter().map(|it| Path::new(&it.folder).join(FINDING_REPORT)));
     see(pages(list.defects.iter().map(|defect| defect.number), &args.out));
 
     // A search for a reference that has found none is made again, with more budget.

@@ -4,9 +4,8 @@
 pub(super) mod aftermath;
 mod afterwards;
 mod start;
-mod earlier;
+pub(super) mod earlier;
 mod job_summary;
-pub(super) mod mark;
 mod news;
 mod roles;
 mod seeds;
@@ -55,11 +54,8 @@ pub(crate) struct Fuzzed {
 impl Fuzzed {
     /// What `--fail-on-defect` goes by, or `--fail-on-regression`.
     pub(crate) fn sum_up(&self, only_regressions: bool) -> Gate {
-        let has_found = if only_regressions {
-            self.failures.regressions > 0
-        } else {
-            self.summary.defects > 0 || self.failures.others > 0
-        };
+        let has_found =
+            if only_regressions { self.failures.regressions > 0 } else { self.failures.all > 0 };
         Gate { has_found, ..job_summary::sum_up_search(&self.root, &self.summary) }
     }
 }

@@ -3,4 +3,4 @@
 pub(crate) mod bisect;
 pub(crate) mod export;
 pub(crate) mod regress;
-mod suite;
+pub(super) mod suite;

@@ -3,6 +3,7 @@
 
 pub(crate) mod batch;
 pub(crate) mod compare;
+pub(crate) mod decisions;
 pub(crate) mod destination;
 pub(crate) mod eval;
 pub(crate) mod evaluate;
@@ -16,6 +17,7 @@ pub(crate) mod hunt;
 pub(crate) mod input;
 pub(crate) mod instrumented;
 mod known;
+pub(crate) mod mark;
 pub(crate) mod matrix;
 pub(crate) mod mutate;
 pub(crate) mod patterns;

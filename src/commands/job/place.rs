@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf, absolute};
 use anyhow::ensure;
 
 use super::destination::{Destination, OutputError};
-use crate::defects::results::{is_script, is_standard_input};
+use crate::defects::results::{is_script, is_standard_input, scripts_at};
 use msf_smt::text::list_included;
 use msf_smt::text::log::find_origin;
 use msf_support::storage::file::is_unfinished;
@@ -32,8 +32,15 @@ pub(crate) fn check_not_input(option: &str, out: &Path, inputs: &[PathBuf]) -> a
     for input in inputs.iter().filter(|_| out.is_file()) {
         let file =
             if is_standard_input(input) { Path::new("/dev/stdin") } else { find_origin(input).0 };
-        let is_included =
-            || file.is_file() && list_included(file).iter().any(|it| is_same(out, it));
+        let is_included = || {
+            let scripts = if file.is_dir() {
+                scripts_at(file).unwrap_or_default()
+            } else {
+                vec![file.into()]
+            };
+            let files = scripts.iter().filter(|it| it.is_file());
+            files.flat_map(|it| list_included(it)).any(|it| is_same(out, &it))
+        };
         let is_read =
             is_same(out, file) || (is_script(out) && is_within(out, file)) || is_included();
         ensure!(

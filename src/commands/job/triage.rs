@@ -16,12 +16,16 @@ use std::time::{Duration, Instant};
 use self::findings::{Hunts, list_own};
 use self::gather::Runs;
 use crate::commands::gate::{Gate, describe_gap};
+use crate::commands::job::decisions::in_force;
 use crate::commands::job::fuzz::aftermath::recount;
+use crate::commands::job::fuzz::earlier::Earlier;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
 use crate::defects::hunt::outcome::Outcome;
+use crate::defects::identity::Identity;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::reports::{DefectReport, Reason, Stopped};
+use crate::defects::store::import::Scope;
 use crate::defects::store::reuse::{Inputs, ProbableMembers};
 use crate::defects::store::views::{self, CLUSTERS, HuntFolder, List, RunFolders};
 use crate::defects::store::{
@@ -190,7 +194,8 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
 /// What `--fail-on-defect` goes by.
 pub(crate) fn sum_up(list: &List) -> Gate {
     let count = |is: fn(&Reason) -> bool| list.dropped.iter().filter(|it| is(&it.reason)).count();
-    let unconfirmed = list.defects.iter().filter(|it| !it.is_confirmed());
+    let unmarked = || list.defects.iter().filter(|it| !list.marked.contains_key(&it.number));
+    let unconfirmed = unmarked().filter(|it| !it.is_confirmed());
     let open = count(Reason::is_open) + unconfirmed.map(|it| it.members.len()).sum::<usize>();
     let failed = count(Reason::is_failed_check);
 
@@ -200,7 +205,8 @@ pub(crate) fn sum_up(list: &List) -> Gate {
         (list.stopped.is_some() && list.confirmed() == 0).then(|| "the budget ended".to_owned()),
     ];
     Gate {
-        has_found: list.confirmed() > 0 || list.findings.iter().any(|it| it.fails_check),
+        has_found: unmarked().any(DefectReport::is_confirmed)
+            || list.findings.iter().any(|it| it.fails_check),
         has_checked: list.scripts > count(Reason::is_open) + failed,
         gaps: gaps.into_iter().flatten().collect(),
     }
@@ -266,7 +272,9 @@ pub(super) fn triaged(
 
         let of_findings = || run.as_ref().map_or(&*args.out, |it| it.root()).join(names::HUNT);
         let findings = HuntFolder::new(given.findings.clone().unwrap_or_else(of_findings));
-        let mut triaging = Triaging { args, run, session: &session, probable, hunts, findings };
+        let known = Earlier::at(&args.known, Scope::Unrefuted)?;
+        let mut triaging =
+            Triaging { args, run, session: &session, probable, hunts, findings, known };
         triaging.advance_all(&mut store, goal, budget, given, halt)?;
         if !lists {
             return Ok((List::of(&store, None), store.sum_up_answers()));
@@ -355,6 +363,8 @@ struct Triaging<'a> {
     /// Those of the runs that it merges.
     hunts: Hunts,
     findings: HuntFolder,
+    /// It has the findings of `--known`.
+    known: Earlier,
 }
 
 impl Triaging<'_> {
@@ -418,7 +428,13 @@ impl Triaging<'_> {
         list.taken_over = taken_over.min(list.confirmed());
         self.findings.update(store)?;
         list.findings =
-            [list_own(store, &self.findings.path), self.hunts.findings.clone()].concat();
+            [list_own(store, &self.findings.path, &self.known), self.hunts.findings.clone()]
+                .concat();
+        for defect in list.defects.iter().filter(|_| !in_force().all().is_empty()) {
+            let decision =
+                in_force().find(&Identity::of_defect(Some(&defect.cause), &defect.script));
+            list.marked.extend(decision.map(|it| (defect.number, it.to_string())));
+        }
         list.unchecked_suspects = self.hunts.unchecked_suspects;
         views::write_triage(store, &list, &self.args.out)?;
         for defect in &list.defects {

@@ -37,6 +37,12 @@ pub(crate) struct Check {
     pub(crate) reason: String,
 }
 
+impl Check {
+    pub(super) fn refuting(solver: Role, name: &str) -> Self {
+        Check { solver, result: Trust::Refuted, reason: format!("{name} is wrong") }
+    }
+}
+
 #[derive(Debug)]
 pub(crate) struct Checker<'a> {
     pub(crate) solvers: Pair<&'a dyn Prover>,
@@ -49,8 +55,7 @@ pub(crate) struct Checker<'a> {
 
 impl Outcome {
     pub(crate) fn needs_check(&self) -> bool {
-        matches!(self.verdict, Verdict::Won | Verdict::Lost)
-            || (self.verdict == Verdict::Opposite && self.has_only_other_optimum())
+        matches!(self.verdict, Verdict::Won | Verdict::Lost | Verdict::Opposite)
     }
 
     pub(crate) fn apply_check(&mut self, check: Check) {
@@ -78,11 +83,28 @@ impl Checker<'_> {
             return Ok(Some(Check { solver, result: Trust::Unverified, reason }));
         }
 
-        if outcome.verdict == Verdict::Opposite {
-            self.check_optima(script, runs)
-        } else {
-            self.check_answers(script, runs, solver)
+        match (outcome.verdict, runs.target.find_contradiction(&runs.reference)) {
+            (Verdict::Opposite, None) => self.check_optima(script, runs),
+            (Verdict::Opposite, Some(_)) if is_listing => Ok(None),
+            (Verdict::Opposite, Some(query)) => self.check_contradiction(script, runs, query),
+            _ => self.check_answers(script, runs, solver),
         }
+    }
+
+    /// A model of the query by itself refutes the `unsat`.
+    fn check_contradiction(
+        &self,
+        script: &Script,
+        runs: &Pair<Run>,
+        query: usize,
+    ) -> Result<Option<Check>> {
+        let right = if runs.target.says_sat(query) { Role::Target } else { Role::Reference };
+        let single = alone(&with_only(script, &[]), query);
+        let said = Testimony::of(*self.solvers.get(right), &single, self.limit, self.interrupt)?;
+
+        let solver = right.other();
+        let check = || Check::refuting(solver, self.solvers.get(solver).name());
+        Ok((said.verdict == ModelVerdict::Satisfies).then(check))
     }
 
     /// The check that is worst for the target. One wrong answer spoils a win, and one right answer

@@ -14,6 +14,7 @@ use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::role::Role;
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
+use msf_support::text::add_clause;
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Compared {
@@ -116,11 +117,16 @@ impl Row {
         self.outcome.runs.as_ref().filter(|_| counts)
     }
 
+    /// Notes why its regression fails no check.
+    pub(crate) fn excuse(&mut self, why: &str) {
+        self.known = true;
+        add_clause(&mut self.outcome.detail, why);
+    }
+
     /// Notes that a model proves one of two opposite answers wrong.
     pub(crate) fn refute(&mut self, solver: Role, name: &str) {
         if self.outcome.verdict == Verdict::Opposite {
-            let reason = format!("{name} is wrong");
-            self.outcome.check = Some(Check { solver, result: Trust::Refuted, reason });
+            self.outcome.check = Some(Check::refuting(solver, name));
             self.regression = solver == Role::Target;
         }
     }
@@ -153,7 +159,24 @@ impl Row {
     }
 }
 
+fn score(solvers: Pair<&str>, queries: &[Row], limit_seconds: f64) -> Pair<Score> {
+    let times: Vec<_> = queries.iter().filter_map(Row::solving_seconds).collect();
+    let of = |role| Score {
+        solver: (*solvers.get(role)).to_owned(),
+        solved: times.iter().filter(|it| it.get(role).is_some()).count(),
+        par2_seconds: times
+            .iter()
+            .fold(0.0, |sum, it| sum + it.get(role).unwrap_or(2.0 * limit_seconds)),
+    };
+    Pair { target: of(Role::Target), reference: of(Role::Reference) }
+}
+
 impl Compared {
+    /// Call this when an answer has been refuted.
+    pub(crate) fn score_again(&mut self) {
+        self.scores = score(self.scores.map(|it| &*it.solver), &self.queries, self.limit_seconds);
+    }
+
     pub(crate) fn new(
         solvers: Pair<&str>,
         limit: Duration,
@@ -166,21 +189,9 @@ impl Compared {
         });
 
         let limit_seconds = limit.as_secs_f64();
-        let times: Vec<_> = queries.iter().filter_map(Row::solving_seconds).collect();
-        let score = |solver: &str, seconds: fn(&Pair<Option<f64>>) -> Option<f64>| Score {
-            solver: solver.to_owned(),
-            solved: times.iter().filter_map(seconds).count(),
-            par2_seconds: times
-                .iter()
-                .fold(0.0, |sum, it| sum + seconds(it).unwrap_or(2.0 * limit_seconds)),
-        };
-
         Compared {
             program: env!("CARGO_PKG_VERSION"),
-            scores: Pair {
-                target: score(solvers.target, |it| it.target),
-                reference: score(solvers.reference, |it| it.reference),
-            },
+            scores: score(solvers, &queries, limit_seconds),
             limit_seconds,
             counts: count_verdicts(queries.iter()),
             stopped: None,

@@ -78,12 +78,12 @@ impl Look {
     }
 
     /// The seconds from which the target's time on the next script has outgrown both that script
-    /// and the reference's time.
-    fn behind_from(&self, bytes: usize, reference: &Measured) -> f64 {
+    /// and the reference's time. The seconds of its `start` do not grow with the script.
+    fn behind_from(&self, start: f64, bytes: usize, reference: &Measured) -> f64 {
         let longer = bytes as f64 / self.bytes as f64;
         let in_step = self.ratio() * (reference.seconds + NOISE);
 
-        LEAST_RISE * in_step.max(longer * self.target.seconds)
+        LEAST_RISE * in_step.max(start + longer * (self.target.seconds - start))
     }
 }
 
@@ -123,7 +123,7 @@ impl Climb<'_> {
         let noticeable = if first.reference.solved { self.find_noticeable(&first)? } else { None };
         let Some(noticeable) = noticeable else { return Ok(Screening::default()) };
 
-        let last = self.follow(noticeable)?;
+        let last = self.follow(noticeable, first.target.seconds)?;
         let difference = libm::log2(last.ratio() / first.ratio());
         let slow = if last.target.ran_out { Some(self.name_function(last)?) } else { None };
         Ok(Screening { difference, slow, ..Screening::default() })
@@ -212,7 +212,7 @@ impl Climb<'_> {
     }
 
     /// Doubles the size while the target falls behind.
-    fn follow(&self, mut last: Look) -> Result<Look> {
+    fn follow(&self, mut last: Look, start: f64) -> Result<Look> {
         let mut has_trend = false;
 
         while last.target.solved {
@@ -225,7 +225,7 @@ impl Climb<'_> {
                 break;
             }
 
-            let behind = last.behind_from(bytes, &reference);
+            let behind = last.behind_from(start, bytes, &reference);
             let limit = behind.max(slow_from(&reference));
             let (target, stacks) = if has_trend {
                 let (target, stacks) = self.timer.sample(self.at(size), limit)?;

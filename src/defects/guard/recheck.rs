@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::test::{self, Test};
+use crate::defects::identity::Identity;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::reports::Doubt;
 use crate::defects::store::{Dismissal, Entry, Fact, Origin, Session, Signature, Store};
 use msf_solvers::solver::process::Interrupt;
 
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct KnownDefect {
     pub(crate) cause: String,
     /// Whether the target answers all its examples now, and does not contradict the reference.
@@ -31,6 +32,9 @@ pub(crate) struct KnownDefect {
     /// How many runs have tried it. The record with the most is the latest.
     #[serde(default)]
     pub(crate) checks: u32,
+    /// By which a decision finds it, also when its run is deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) identity: Option<Identity>,
 }
 
 impl KnownDefect {
@@ -84,7 +88,16 @@ pub(crate) fn recheck(
         }
         now.insert(
             name,
-            KnownDefect { cause, fixed, returned, by_luck, doubt, script, checks: checks + 1 },
+            KnownDefect {
+                cause,
+                fixed,
+                returned,
+                by_luck,
+                doubt,
+                script,
+                checks: checks + 1,
+                identity: None,
+            },
         );
     }
     Ok(now)

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::defects::decisions::{Decision, Decisions};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::{AllCommands, SlowCommand, with_only};
 use crate::defects::oracle::judge::{Judge, Symptom};
@@ -16,6 +17,7 @@ use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::{alone, has_warm_up, listed, to_query};
 use crate::defects::oracle::testimony::Testimony;
+use crate::defects::results::PathKind;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
@@ -83,6 +85,31 @@ impl Test {
     pub(super) fn fit_to(&mut self, confirmed: &Confirmed) {
         self.limit = confirmed.test_limit();
         self.checks_memory = confirmed.symptom() == Symptom::Memory;
+    }
+
+    /// The decision on its defect. A further example lies one folder deeper.
+    pub(crate) fn find_decision<'a>(&self, decisions: &'a Decisions) -> Option<&'a Decision> {
+        let mut folders = self.file.ancestors().skip(1).take(2);
+        decisions.find_in(folders.find(|it| PathKind::of(it) == PathKind::Defect)?)
+    }
+
+    /// Expects the answers of a solver that is said to be good, where the script states none.
+    /// Returns whether any has come from that solver.
+    pub(crate) fn expect_answers_of(
+        &mut self,
+        good: &dyn Prover,
+        interrupt: &Interrupt,
+    ) -> Result<bool, OracleError> {
+        if self.found_in.is_some() || self.expected.iter().all(Option::is_some) {
+            return Ok(false);
+        }
+
+        let answers = Judge::new(interrupt).run(good, &self.queries_alone(), self.limit)?.answers();
+        let before = self.expected.clone();
+        for (expected, answer) in self.expected.iter_mut().zip(answers) {
+            *expected = expected.take().or(Some(answer).filter(Answer::is_solved));
+        }
+        Ok(self.expected != before)
     }
 
     /// The script without those commands that compute something beside the queries.

@@ -120,15 +120,10 @@ impl Findings {
 
     /// The last defect whose smallest script has this shape.
     pub(super) fn find_by_shape(&self, found: &Found, shape: &str) -> Option<usize> {
-        // Whether another solver says `unsat` where a model is wrong may change with the script.
-        let family = |kind| match kind {
-            FindingKind::SolutionUnsoundness => FindingKind::InvalidModel,
-            kind => kind,
-        };
         self.reports.iter().rposition(|Report { sighting, defect, .. }| {
             !defect.unfinished
                 && defect.shape == shape
-                && family(sighting.kind) == family(found.finding.kind)
+                && sighting.kind.family() == found.finding.kind.family()
                 && programs(&defect.solvers) == found.finding.programs()
         })
     }

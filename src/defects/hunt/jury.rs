@@ -3,7 +3,7 @@
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use super::choices::Minimise;
 use super::findings::{Fact, Findings, Progress, Report, Sighting};
@@ -46,6 +46,8 @@ pub(crate) struct Jury<'a> {
     pub(crate) is_generated: bool,
     /// CPU time after which a reduction pauses.
     pub(crate) left: Option<Duration>,
+    /// It pauses then too, so that a deadline leaves time for the report.
+    pub(crate) pauses_at: Option<Instant>,
     /// Whether a hunt that goes on will find it again, so that it must take no number yet.
     pub(crate) is_provisional: bool,
     pub(crate) findings: &'a Findings,
@@ -63,6 +65,7 @@ impl<'a> Jury<'a> {
             storm: (Bounds::default(), 0),
             is_generated: false,
             left: None,
+            pauses_at: None,
             is_provisional: false,
             findings,
             seconds: Cell::default(),
@@ -154,7 +157,7 @@ impl<'a> Jury<'a> {
         let mut case = Case::open(seed.clone(), *number, script.clone());
         case = case.move_to(&script, assignment.as_deref());
         case.tests_options = true;
-        case.seeks_errors = *kind == FindingKind::Error;
+        case.seeks_errors = true;
         case.grown.clone_from(grown);
 
         let heard = self.check.hear(&case, &Screening::Off)?;
@@ -235,7 +238,7 @@ impl<'a> Jury<'a> {
     }
 
     /// Charges the seconds that `work` counts.
-    fn pay<T>(&self, work: impl FnOnce(&mut f64) -> T) -> T {
+    pub(super) fn pay<T>(&self, work: impl FnOnce(&mut f64) -> T) -> T {
         let mut seconds = 0.0;
         let result = work(&mut seconds);
         self.charge(seconds);
@@ -251,7 +254,7 @@ impl<'a> Jury<'a> {
         shape: String,
     ) -> anyhow::Result<(Defect, BTreeMap<String, String>)> {
         let finding = shown.finding();
-        let has_culprit = finding.kind.is_wrong() || finding.kind == FindingKind::Error;
+        let has_culprit = finding.kind != FindingKind::Disagreement;
         let origin = match (has_culprit && !shown.is_once()).then(|| self.find_origin(shown)) {
             None | Some(Err(OracleError::Interrupted)) => Origin::default(),
             Some(origin) => origin?,

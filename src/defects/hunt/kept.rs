@@ -125,6 +125,10 @@ impl<'a> KeptFinding<'a> {
         self.witness.as_ref()?.carried_to(script)
     }
 
+    pub(super) fn is_by_query(&self) -> bool {
+        self.by_query.is_some()
+    }
+
     /// CPU seconds of solvers that judging took.
     pub(crate) fn spent(&self) -> f64 {
         *self.spent.lock()

@@ -35,32 +35,31 @@ enum About {
 
 impl Likeness {
     /// The telling operators of its smallest script; none of a crash.
-    pub(super) fn operators(&self) -> BTreeSet<&str> {
+    pub(crate) fn operators(&self) -> BTreeSet<&str> {
         match &self.about {
             About::Operators(names) => names.iter().map(String::as_str).collect(),
             About::Place(_) => BTreeSet::new(),
         }
     }
 
-    pub(crate) fn is_like_in_any_version(&self, other: &Likeness) -> bool {
-        let names = |it: &Likeness| {
-            it.solvers
-                .iter()
-                .map(|name| name.split('@').next().map(str::to_owned))
-                .collect::<Vec<_>>()
-        };
-        self.is_like_in_any_solver(other) && names(self) == names(other)
+    pub(crate) fn place(&self) -> Option<&str> {
+        if let About::Place(place) = &self.about { Some(place) } else { None }
     }
 
-    pub(crate) fn is_like_in_any_solver(&self, other: &Likeness) -> bool {
-        self.direction == other.direction && self.about == other.about
+    pub(crate) fn solvers(&self) -> &[String] {
+        &self.solvers
+    }
+
+    pub(crate) fn direction(&self) -> &'static str {
+        let Direction::Other(kind) = self.direction else { return "invalid-model" };
+        kind.name()
     }
 
     /// That of a finding with this smallest script; `None` if there is nothing by which to tell.
     pub(crate) fn of(found: &Found, small: &Script) -> Option<Likeness> {
         let finding = &found.finding;
-        let direction = match finding.kind {
-            FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => Direction::WrongModel,
+        let direction = match finding.kind.family() {
+            FindingKind::InvalidModel => Direction::WrongModel,
             kind => Direction::Other(kind),
         };
         let about = match finding.kind {

@@ -6,14 +6,17 @@ use super::findings::Progress;
 use super::jury::Jury;
 use super::kept::KeptFinding;
 use super::minimise::{by_bounds, shrunk};
+use super::shown::Shown;
 use super::source::Case;
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::reduce::property::{Judgement, Property, Rigour};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::Template;
+use msf_solvers::solver::process::Interrupt;
 
 /// A script with no more tokens is reduced as it is. A larger one may be large by repetition.
 const MOST_PLAIN_TOKENS: u64 = 1000;
@@ -64,26 +67,56 @@ impl Small {
     }
 }
 
-impl Jury<'_> {
+impl<'a> Jury<'a> {
     /// The smallest script that still shows the finding: by its template, by STORM's bounds and by
     /// our reducer, all under the truth.
     pub(super) fn make_small(&self, found: &Found) -> Result<Small, OracleError> {
         if self.minimise == Minimise::None {
             return Ok(Small::not_at_all(&found.case, None));
         }
-        let Some(kept) = KeptFinding::of(found, self.check.provers, self.check.limit, self.left)
-        else {
+        let provers = self.choose_provers(found)?;
+        let Some(kept) = KeptFinding::of(found, &provers, self.check.limit, self.left) else {
             return Ok(Small::not_at_all(&found.case, Some("its evidence is missing")));
         };
 
-        let small = self.reduce(found, &kept);
+        let small = self.check.interrupt.until(self.pauses_at, |halt| {
+            let small = self.reduce(found, &kept, halt)?;
+            let note =
+                halt.is_set().then(|| "only partly reduced: the budget was used up".to_owned());
+            Ok(Small {
+                is_paused: small.is_paused || halt.is_set(),
+                note: note.or(small.note),
+                ..small
+            })
+        });
         self.charge(kept.spent());
         small
     }
 
-    fn reduce(&self, found: &Found, kept: &KeptFinding<'_>) -> Result<Small, OracleError> {
+    /// A finding about one of several queries asks all its solvers about each smaller script. So
+    /// it does without the helpers if it can.
+    fn choose_provers(&self, found: &Found) -> Result<Vec<&'a dyn Prover>, OracleError> {
+        let mut named = self.check.provers.to_vec();
+        named.retain(|it| !self.helpers.contains(&it.name()));
+
+        let check = AnswerCheck { provers: &named, ..self.check };
+        let ask = || self.pay(|seconds| Shown::asked(found, &found.case.script, check, seconds));
+        let is_by_query = KeptFinding::of(found, self.check.provers, self.check.limit, None)
+            .is_some_and(|it| it.is_by_query());
+        let suffice = match (is_by_query && !self.helpers.is_empty()).then(ask) {
+            None | Some(Err(OracleError::Interrupted)) => false,
+            Some(shown) => shown?.is_some_and(|it| !it.is_once()),
+        };
+        Ok(if suffice { named } else { self.check.provers.to_vec() })
+    }
+
+    fn reduce(
+        &self,
+        found: &Found,
+        kept: &KeptFinding<'_>,
+        interrupt: &Interrupt,
+    ) -> Result<Small, OracleError> {
         let case = &found.case;
-        let interrupt = self.check.interrupt;
         let is_guilty = |it: &&&dyn Prover| found.finding.solvers[0] == it.name();
         let guilty = self.check.provers.iter().find(is_guilty);
         let dialect = guilty.map_or(Dialect::SmtLib26, |it| it.dialect());
@@ -96,7 +129,7 @@ impl Jury<'_> {
             return Ok(Small::of(case, script, kept, dialect));
         }
 
-        if let Some(grown) = self.reduce_template(&script, case.grown.as_ref(), kept)? {
+        if let Some(grown) = reduce_template(&script, case.grown.as_ref(), kept, interrupt)? {
             script = grown.script();
             if script.tokens() > MOST_PLAIN_TOKENS {
                 let small = Small::of(case, script.clone(), kept, dialect);
@@ -114,47 +147,46 @@ impl Jury<'_> {
             Err(error) => Err(error),
         }
     }
+}
 
-    /// The simplest template of a large script that shows the finding, at its least size. Sizes are
-    /// only halved, because a stack may or may not overflow near the least depth.
-    fn reduce_template(
-        &self,
-        script: &Script,
-        known: Option<&Grown>,
-        kept: &KeptFinding<'_>,
-    ) -> Result<Option<Grown>, OracleError> {
-        let interrupt = self.check.interrupt;
-        let find_holding = |candidates: &mut dyn Iterator<Item = Grown>| {
-            for grown in candidates.take_while(|_| !kept.is_spent()) {
-                match kept.judge(&grown.script(), Rigour::Whole, interrupt) {
-                    Ok(Judgement::Holds) => return Ok(Some(grown)),
-                    Ok(_) => {}
-                    Err(OracleError::Interrupted) => break,
-                    Err(error) => return Err(error),
-                }
+/// The simplest template of a large script that shows the finding, at its least size. Sizes are
+/// only halved, because a stack may or may not overflow near the least depth.
+fn reduce_template(
+    script: &Script,
+    known: Option<&Grown>,
+    kept: &KeptFinding<'_>,
+    interrupt: &Interrupt,
+) -> Result<Option<Grown>, OracleError> {
+    let find_holding = |candidates: &mut dyn Iterator<Item = Grown>| {
+        for grown in candidates.take_while(|_| !kept.is_spent()) {
+            match kept.judge(&grown.script(), Rigour::Whole, interrupt) {
+                Ok(Judgement::Holds) => return Ok(Some(grown)),
+                Ok(_) => {}
+                Err(OracleError::Interrupted) => break,
+                Err(error) => return Err(error),
             }
-            Ok(None)
-        };
+        }
+        Ok(None)
+    };
 
-        let first = match known {
-            Some(known) => Some(known.clone()),
-            None if script.tokens() <= MOST_PLAIN_TOKENS => None,
-            None => {
-                let inferred = Template::find_in(script).into_iter();
-                find_holding(&mut inferred.map(|(template, size)| Grown { template, size }))?
-            }
-        };
-        let Some(mut best) = first else { return Ok(None) };
+    let first = match known {
+        Some(known) => Some(known.clone()),
+        None if script.tokens() <= MOST_PLAIN_TOKENS => None,
+        None => {
+            let inferred = Template::find_in(script).into_iter();
+            find_holding(&mut inferred.map(|(template, size)| Grown { template, size }))?
+        }
+    };
+    let Some(mut best) = first else { return Ok(None) };
 
-        loop {
-            let Grown { template, size } = best.clone();
-            let simpler = template.simpler().into_iter().map(|template| Grown { template, size });
-            let half = (size > 1).then_some(Grown { template, size: size / 2 });
+    loop {
+        let Grown { template, size } = best.clone();
+        let simpler = template.simpler().into_iter().map(|template| Grown { template, size });
+        let half = (size > 1).then_some(Grown { template, size: size / 2 });
 
-            match find_holding(&mut half.into_iter().chain(simpler))? {
-                Some(smaller) => best = smaller,
-                None => return Ok(Some(best)),
-            }
+        match find_holding(&mut half.into_iter().chain(simpler))? {
+            Some(smaller) => best = smaller,
+            None => return Ok(Some(best)),
         }
     }
 }
@@ -168,7 +200,6 @@ mod tests {
     use crate::defects::oracle::scripted::Scripted;
     use crate::defects::oracle::testimony::Testimony;
     use msf_solvers::solver::answer::Answer;
-    use msf_solvers::solver::process::Interrupt;
 
     /// Crashes always.
     const FRAGILE: Scripted = Scripted::new("fragile", |_| Answer::Crash("signal 11".to_owned()));

@@ -61,6 +61,12 @@ impl FindingKind {
         }
     }
 
+    /// The kind without what may change as a script shrinks: whether another solver says `unsat`
+    /// where a model is wrong.
+    pub(crate) fn family(self) -> Self {
+        if self == FindingKind::SolutionUnsoundness { FindingKind::InvalidModel } else { self }
+    }
+
     /// Whether a solver is wrong for certain: not where nothing tells which of two it is, nor where
     /// one gives up.
     pub(crate) fn is_wrong(self) -> bool {
@@ -107,19 +113,11 @@ impl Finding {
     /// the same way. A wrong model is one whether another solver says `unsat` or nobody does; who
     /// is in the minority may change with the script.
     pub(crate) fn is_like(&self, other: &Finding) -> bool {
-        let is_of_model = |kind: FindingKind| {
-            matches!(kind, FindingKind::InvalidModel | FindingKind::SolutionUnsoundness)
+        let is_of_same = match self.kind {
+            FindingKind::Disagreement => self.solvers.iter().any(|it| other.solvers.contains(it)),
+            _ => self.solvers == other.solvers,
         };
-        match self.kind {
-            FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => {
-                is_of_model(other.kind) && self.solvers == other.solvers
-            }
-            FindingKind::Disagreement => {
-                other.kind == self.kind
-                    && self.solvers.iter().any(|solver| other.solvers.contains(solver))
-            }
-            _ => self.kind == other.kind && self.solvers == other.solvers,
-        }
+        is_of_same && self.kind.family() == other.kind.family()
     }
 }
 

@@ -33,6 +33,9 @@ pub(crate) struct List {
     /// Why each defect that had a number is no longer listed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) withdrawn: BTreeMap<u32, String>,
+    /// The decision on each defect that is marked.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) marked: BTreeMap<usize, String>,
     /// The wrong results that it has met, and those of merged runs, each once.
     pub(crate) findings: Vec<Finding>,
     /// Their suspect answers that are neither checked nor probably a repetition.
@@ -56,6 +59,9 @@ pub(crate) struct Finding {
     pub(crate) folder: String,
     /// How many of the runs have found it.
     pub(crate) runs: usize,
+    /// The decision on it, or that it is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) excuse: Option<String>,
     /// Whether this triage has proved the target wrong by it.
     #[serde(skip)]
     pub(crate) fails_check: bool,
@@ -184,6 +190,9 @@ impl List {
                 format!("\nDefect {number:03} is withdrawn: {}.\n", plain(why))
             }),
         );
+        let mark =
+            |(number, it): (_, &String)| format!("\nDefect {number:03} is marked: {}\n", plain(it));
+        out.extend(self.marked.iter().map(mark));
         // A string cannot fail to be written to.
         let _ = write_ending(&mut out, self.taken_over, &self.dropped, &self.spent, self.stopped);
         out
@@ -195,7 +204,10 @@ impl List {
         }
 
         let table = Table::of(&self.findings)
-            .left("wrong answer, invalid model or crash", |it| plain_cell(&it.because))
+            .left("wrong answer, invalid model or crash", |it| {
+                let excuse = it.excuse.as_ref().map(|excuse| format!(" ({excuse})"));
+                plain_cell(&(it.because.clone() + &excuse.unwrap_or_default()))
+            })
             .right("runs", |it| it.runs)
             .left("folder", |it| plain_cell(&it.folder));
         format!("\n{table}")

@@ -104,6 +104,12 @@ fn find_usual_end(path: &Path, all: &[String]) -> Option<PathBuf> {
         .find(|end| all.iter().map(Path::new).all(|other| other == path || !other.ends_with(end)))
 }
 
+/// The short name and the version of one of these solvers.
+pub(crate) fn split_label<'a>(solver: &'a str, all: &[String]) -> (&'a str, &'a str) {
+    let short = short_name(solver, &Vec::from_iter(all.iter().map(String::as_str)));
+    short.split_once('@').unwrap_or((short, ""))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

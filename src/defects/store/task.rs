@@ -2,7 +2,7 @@
 //! needs, so the store can change while it runs.
 
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use super::answers::{AnswerFact, Suspect};
 use super::entry::Entry;
@@ -126,6 +126,7 @@ impl Task {
         jury.helpers = helpers;
         jury.releases = releases;
         jury.left = Duration::try_from_secs_f64(self.most_seconds).ok();
+        jury.pauses_at = jury.left.and_then(|left| Instant::now().checked_add(left));
 
         let mut tally = Tally::default();
         let (name, heard) = if let Subject::Suspect(suspect, _) = &self.subject {

@@ -41,6 +41,6 @@ fn replace_population(
 }
 
 /// Whether this is the name that a run gives to the file of a script.
-pub(super) fn is_numbered_script(name: &str) -> bool {
+fn is_numbered_script(name: &str) -> bool {
     name.strip_suffix(".smt2").is_some_and(|it| it.len() >= 6 && it.parse::<u32>().is_ok())
 }

@@ -1,26 +1,29 @@
 //! The page of `compare`.
 
+use std::path::Path;
+
 use maud::{Markup, html};
 
+use super::markdown::render_report;
 use super::smt::highlight;
 use super::table::{Cell, Table};
 use super::{render_figures, render_page};
 use crate::defects::compare::{Change, Compared, Row, Run, Verdict};
-use crate::report::escape::{link, prose};
+use crate::report::escape::prose;
 use crate::report::figure::Figure;
 use msf_support::text::shortened;
 
 /// Characters of an example that the page shows. An unreduced query may have millions.
 const MOST_OF_EXAMPLE: usize = 4000;
 
-pub(in crate::report) fn html(compared: &Compared, figures: &[Figure]) -> String {
+pub(in crate::report) fn html(compared: &Compared, figures: &[Figure], out: &Path) -> String {
     let sections = [
         ("verdicts", "Verdicts", render_verdicts(compared)),
-        ("changes", "Causes", render_causes(compared)),
+        ("changes", "Causes", render_causes(compared, out)),
         ("times", "Times", render_figures(figures)),
         ("queries", "Queries", render_queries(compared)),
     ];
-    render_page(&compared.title(), &sections)
+    render_page(&compared.title(), &sections, false)
 }
 
 fn render_verdicts(compared: &Compared) -> Markup {
@@ -70,25 +73,23 @@ fn explain(verdict: Verdict) -> &'static str {
     }
 }
 
-fn render_causes(compared: &Compared) -> Markup {
+fn render_causes(compared: &Compared, out: &Path) -> Markup {
     let open = compared.new_regressions().filter(|row| row.change.is_none());
     let open = open.filter(|row| row.outcome.verdict.is_loss()).count();
 
     html! {
         @for finding in &compared.findings {
-            p {
-                span.alarm { (prose(&finding.because)) } ": "
-                a href=(link(&finding.report)) { "report" }
-            }
+            p.alarm { (prose(&finding.because)) }
+            (render_report(&out.join(&finding.report)))
         }
-        div.defects { @for change in &compared.changes { (render_change(change)) } }
+        div.defects { @for change in &compared.changes { (render_change(change, out)) } }
         @for effect in &compared.options { p { (prose(&compared.describe_option(effect))) } }
         @if open > 0 { p { "Lost or slower queries without a cause: " (open) "." } }
         @else if compared.changes.is_empty() { p { "No new loss needs a cause." } }
     }
 }
 
-fn render_change(change: &Change) -> Markup {
+fn render_change(change: &Change, out: &Path) -> Markup {
     html! {
         article {
             h3 { (format!("Defect {:03}", change.number)) }
@@ -102,7 +103,7 @@ fn render_change(change: &Change) -> Markup {
                 summary { "Queries: " (change.queries.len()) }
                 p { (change.queries.join(", ")) }
             }
-            p { a href=(link(&change.report)) { "report" } }
+            (render_report(&out.join(&change.report)))
         }
     }
 }

@@ -7,8 +7,11 @@ use maud::{Markup, html};
 
 use super::defects::copyable;
 use super::findings::render_file;
+use super::history::render_decision;
+use super::markdown::render_report;
 use super::rerun::link_to;
 use super::smt;
+use crate::defects::decisions::Decisions;
 use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::reports::Doubt;
 use crate::defects::reports::growth::PROGRAM;
@@ -30,19 +33,20 @@ const SHOWN: usize = 100;
 /// The others are folded, so that the plots follow soon.
 const UNFOLDED: usize = 3;
 
-const FILES: [(&str, &str); 4] = [
-    (REPORT, "report"),
-    (FLAME_GRAPH, "flame graph"),
-    (ISSUE, "issue text"),
-    (PROGRAM, "program for any size"),
-];
+const FILES: [(&str, &str); 3] =
+    [(FLAME_GRAPH, "flame graph"), (ISSUE, "issue text"), (PROGRAM, "program for any size")];
 
 /// The defects, the worst first. `page` is the folder of the page, to which links are relative.
-pub(super) fn render(study: &Study, found: &[Vec<Reported<'_>>], page: &Path) -> Markup {
+pub(super) fn render(
+    study: &Study,
+    found: &[Vec<Reported<'_>>],
+    page: &Path,
+    decisions: &Decisions,
+) -> Markup {
     let articles = |causes: &[Vec<Reported<'_>>]| {
         html! {
             div.defects {
-                @for cause in causes.iter().take(SHOWN) { (render_defect(cause, study, page)) }
+                @for cause in causes.iter().take(SHOWN) { (render_defect(cause, study, page, decisions)) }
             }
         }
     };
@@ -91,20 +95,26 @@ pub(super) fn render(study: &Study, found: &[Vec<Reported<'_>>], page: &Path) ->
 }
 
 /// One cause, by the first of the defects that have it.
-fn render_defect(cause: &[Reported<'_>], study: &Study, page: &Path) -> Markup {
+fn render_defect(
+    cause: &[Reported<'_>],
+    study: &Study,
+    page: &Path,
+    decisions: &Decisions,
+) -> Markup {
     let Some((defect, others)) = cause.split_first() else { return html! {} };
     let name = |it: &Reported<'_>| match study.runs().count() {
         1 => format!("{:03}", it.number),
-        _ => format!("{:03} of {}", it.number, it.run.name),
+        _ => format!("{:03} of run {}", it.number, it.run.name),
     };
 
     html! {
         article {
             h3 {
-                (format!("{:03}", defect.number))
+                (format!("{:03}", defect.shown_as))
                 @if let Some(report) = defect.cause { ": " (prose(&report.headline())) }
             }
-            @if study.runs().count() > 1 { p.quiet { "Defect " (name(defect)) } }
+            @if study.runs().count() > 1 { p.quiet { "Found as defect " (name(defect)) } }
+            @if let Some(it) = decisions.find_in(&defect.folder) { p { b { "Marked:" } " " (render_decision(it)) } }
             (render_script(defect))
             (render_facts(cause))
             (render_growth(defect, study))
@@ -112,6 +122,7 @@ fn render_defect(cause: &[Reported<'_>], study: &Study, page: &Path) -> Markup {
                 (render_releases(&Releases::of(defect), study))
             }
             (render_links(defect, page))
+            (render_report(&defect.folder.join(REPORT)))
             @if !others.is_empty() {
                 details {
                     summary { (counted(others.len(), "more defect")) " with this cause" }

@@ -3,10 +3,16 @@
 use maud::{Markup, html};
 
 use super::defects::copyable;
+use super::history::render_decision;
+use super::markdown::render_report;
 use super::smt;
 use super::table::{Cell, Table};
+use crate::defects::decisions::Decisions;
+use crate::defects::hunt::outcome::names::REPORT;
+use crate::defects::identity::Identity;
 use crate::report::study::{Finding, Run, Study};
 use msf_support::number::counted;
+use msf_support::storage::names::HUNT;
 
 /// Findings that a page shows.
 const SHOWN: usize = 100;
@@ -25,7 +31,7 @@ pub(super) fn distinct_wrong(study: &Study) -> Vec<&crate::defects::hunt::outcom
 }
 
 /// What the hunts of all runs found; nothing if they found nothing.
-pub(super) fn render(study: &Study) -> Markup {
+pub(super) fn render(study: &Study, decisions: &Decisions) -> Markup {
     let found: Vec<(&Run, &Finding)> = study
         .runs()
         .flat_map(|run| run.findings.iter().flatten().map(move |finding| (run, finding)))
@@ -40,10 +46,14 @@ pub(super) fn render(study: &Study) -> Markup {
         .column("run", |(run, it)| Cell::tight(&format!("{} {}", run.name, it.defect.number)))
         .column("like", |(_, it)| Cell::tight(it.defect.like.as_deref().unwrap_or_default()))
         .column("solver at fault", |(_, it)| Cell::text(&it.defect.solvers.join(", ")))
-        .column("why", |(_, it)| Cell::text(&it.defect.because))
+        .column("why", |(_, it)| {
+            let decision = decisions.find(&Identity::of_finding(&it.defect));
+            let marked = html! { @if let Some(it) = decision { "; " (render_decision(it)) } };
+            Cell::html(html! { (it.defect.explain()) (marked) })
+        })
         .column("times", |(_, it)| Cell::count(it.defect.times))
         .column("size [B]", |(_, it)| Cell::count(it.defect.bytes as u64))
-        .below(|(_, it)| below(it));
+        .below(|(run, it)| render_report(&it.defect.folder(&run.root.join(HUNT)).join(REPORT)));
 
     html! {
         details.fold {
@@ -52,7 +62,7 @@ pub(super) fn render(study: &Study) -> Markup {
                 ": " (counted(found.len(), "finding"))
             }
             p {
-                "They were checked and reduced after the search. " code { "hunt/findings" }
+                code { "hunt/findings" }
                 " in a run's directory has the evidence."
             }
             @if distinct < found.len() {
@@ -63,17 +73,6 @@ pub(super) fn render(study: &Study) -> Markup {
             }
             @if found.len() > SHOWN { p { "The first " (SHOWN) " are shown." } }
             (table)
-        }
-    }
-}
-
-fn below(finding: &Finding) -> Markup {
-    let evidence = &finding.defect.evidence;
-    html! {
-        details {
-            summary { "script and evidence" }
-            (render_file(finding.script.as_deref()))
-            @if !evidence.is_empty() { (copyable("shell", evidence.join("\n"))) }
         }
     }
 }

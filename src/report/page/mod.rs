@@ -5,6 +5,8 @@ mod comparison;
 mod defects;
 mod distinct;
 mod findings;
+mod history;
+mod markdown;
 mod reach;
 mod rerun;
 mod smt;
@@ -16,6 +18,7 @@ use std::path::Path;
 
 use maud::{DOCTYPE, Markup, PreEscaped, Render, html};
 
+use super::View;
 use super::causes::{self, Reported};
 use super::error::ReportError;
 use super::escape::finish;
@@ -23,11 +26,13 @@ use super::figure::Figure;
 use super::figure::palette::Ink;
 use super::figure::scale::grouped;
 use super::figure::svg::{self, Styles};
+use super::history::History;
 use super::plots::operators::{SHARES, percent};
 use super::plots::scatter::contradictions;
 use super::plots::{self, Plots};
 use super::series::operator_yields;
 use super::study::{Run, Study};
+use crate::defects::decisions::Decisions;
 use crate::fuzzing::record::format::Summary;
 use msf_support::number::counted;
 use table::{Cell, Table};
@@ -61,23 +66,32 @@ const SECTIONS: [(&str, &str); 8] = [
 const SECTIONS_OF_TEMPLATES: [&str; 3] = ["defects", "candidates", "rerun"];
 
 /// The page as HTML. `folder` is where it will lie, to which links are relative.
-pub(super) fn html(study: &Study, plots: &Plots, folder: &Path) -> Result<String, ReportError> {
+pub(super) fn html(
+    study: &Study,
+    plots: &Plots,
+    folder: &Path,
+    view: View<'_>,
+) -> Result<String, ReportError> {
     let mut sections = SECTIONS.to_vec();
     let has_scripts = study.runs().any(|run| !run.config.searches_only_templates());
     if !has_scripts && study.runs().next().is_some() {
         sections.retain(|(name, _)| SECTIONS_OF_TEMPLATES.contains(name));
     }
 
-    let causes = causes::of(study);
+    let history = study.has_nights.then(|| History::of(study, view.decisions));
+    let causes = history.as_ref().map_or_else(|| causes::of(study), causes::of_history);
+
     let mut rendered = Vec::new();
+    rendered.extend(history.map(|it| ("history", "History", history::render(&it))));
     for (name, title) in sections {
-        rendered.push((name, title, render_section(name, study, &causes, plots, folder)?));
+        let content = render_section(name, study, &causes, plots, folder, view.decisions)?;
+        rendered.push((name, title, content));
     }
-    Ok(render_page(&title(study), &rendered))
+    Ok(render_page(&title(study), &rendered, view.reloads))
 }
 
 /// A whole page. Each section has its name in links, its title and its content.
-fn render_page(title: &str, sections: &[(&str, &str, Markup)]) -> String {
+fn render_page(title: &str, sections: &[(&str, &str, Markup)], reloads: bool) -> String {
     let style_sheet = themes() + &svg::style_sheet(Styles::OfThePage) + STYLE;
     finish(html! {
         (DOCTYPE)
@@ -90,7 +104,7 @@ fn render_page(title: &str, sections: &[(&str, &str, Markup)]) -> String {
                 style { (PreEscaped(style_sheet)) }
                 script { (PreEscaped(WATCH)) }
             }
-            body {
+            body data-reloads[reloads] {
                 header {
                     h1 { (title) }
                     button type="button" id="theme" { "theme: system" }
@@ -149,12 +163,13 @@ fn render_section(
     causes: &[Vec<Reported<'_>>],
     plots: &Plots,
     folder: &Path,
+    decisions: &Decisions,
 ) -> Result<Markup, ReportError> {
     Ok(match name {
         "defects" => html! {
             (verdict::render(study, causes.len()))
-            (distinct::render(study, causes, folder))
-            (findings::render(study))
+            (distinct::render(study, causes, folder, decisions))
+            (findings::render(study, decisions))
         },
         "pareto" => html! {
             (render_figures(&plots.leading))

@@ -22,6 +22,17 @@
     try { localStorage.setItem('theme', theme); } catch { /* the choice holds for this page only */ }
   });
 
+  // `report --watch` writes the page again and again. What the reader has opened stays open.
+  const folds = [...document.querySelectorAll('details')];
+  const nameOf = fold => `${fold.closest('article,tbody,section').textContent.slice(0, 40)}|${fold.firstChild.textContent.replace(/\d+/g, '')}`;
+  for (const fold of folds) fold.open ||= (history.state?.open ?? []).includes(nameOf(fold));
+  if ('reloads' in document.body.dataset) {
+    setTimeout(() => {
+      history.replaceState({ open: folds.filter(fold => fold.open).map(nameOf) }, '');
+      location.reload();
+    }, 10000);
+  }
+
   // Tables: each row is a body of its own, which keeps what unfolds below it.
   const key = (body, column) => {
     const cell = body.rows[0].cells[column];

@@ -1,7 +1,7 @@
 //! Scripts against solvers, as a heat map.
 
 use crate::defects::matrix::{Matrix, Row, Verdict};
-use crate::defects::reports::names::short_name;
+use crate::defects::reports::names::split_label;
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::LETTER;
 use crate::report::figure::letters::text_width;
@@ -39,13 +39,6 @@ pub(in crate::report) fn heat_map(matrix: &Matrix) -> Figure {
     }
 }
 
-/// The name and the version of a solver, without the user's path.
-pub(super) fn split_label<'a>(matrix: &Matrix, solver: &'a str) -> (&'a str, &'a str) {
-    let all: Vec<&str> = matrix.solvers.iter().map(String::as_str).collect();
-    let short = short_name(solver, &all);
-    short.split_once('@').unwrap_or((short, ""))
-}
-
 /// Of too many scripts, those on which a solver is bad come first.
 fn choose_rows(matrix: &Matrix) -> Vec<&Row> {
     let mut rows: Vec<&Row> = matrix.rows.iter().collect();
@@ -65,7 +58,7 @@ fn draw(matrix: &Matrix) -> Drawing {
     for (column, solver) in matrix.solvers.iter().enumerate() {
         let middle = names + CELL.0 * (column as f64 + 0.5);
         // Two lines: a name of a version is as long as a cell is wide.
-        let (name, version) = split_label(matrix, solver);
+        let (name, version) = split_label(solver, &matrix.solvers);
         canvas.text((middle, 16.0), name, LETTER, Align::Middle, Ink::Text);
         canvas.text((middle, 32.0), version, LETTER, Align::Middle, Ink::Text);
     }

@@ -1,9 +1,9 @@
 //! How many of the defects each release has, and how many have shown themselves up to it
 //! (TypeFuzz's Fig. 6).
 
-use super::heat_map::split_label;
 use crate::defects::matrix::releases::Release;
 use crate::defects::matrix::{Matrix, Measure, Verdict, family};
+use crate::defects::reports::names::split_label;
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::{Entry, LETTER, Swatch, draw_legend};
 use crate::report::figure::letters::text_width;
@@ -95,7 +95,7 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
                 (middle(column) - COLUMN * BAR / 2.0, middle(column) + COLUMN * BAR / 2.0);
             canvas.bar((from, high), (to, low), ink(*kind), OPACITY);
         }
-        let (name, version) = split_label(matrix, &release.solver);
+        let (name, version) = split_label(&release.solver, &matrix.solvers);
         canvas.text((middle(column), bottom + 18.0), name, LETTER, Align::Middle, Ink::Text);
         canvas.text((middle(column), bottom + 34.0), version, LETTER, Align::Middle, Ink::Text);
     }

@@ -43,6 +43,8 @@ pub(crate) struct Study {
     pub experiments: Vec<Experiment>,
     /// Run directories in which nothing was evaluated yet.
     pub not_begun: Vec<PathBuf>,
+    /// Whether the runs follow each other: they lie in one folder, or know earlier ones.
+    pub has_nights: bool,
 }
 
 impl Study {
@@ -52,23 +54,40 @@ impl Study {
         for folder in folders {
             version::check(folder)?;
             if RunDirectory::has_run(folder) {
-                let name = folder.file_name().map_or_else(
-                    || folder.display().to_string(),
-                    |name| name.to_string_lossy().into_owned(),
-                );
-                let run = Run::read(folder, name)?;
-                let arm = run.config.variant.name().to_owned();
-                study.add(arm, run);
+                study.read_run(folder)?;
             } else if PathKind::of(folder) == PathKind::Experiment
                 || folder.join(layout::RUNS).is_dir()
             {
                 study.read_experiment(folder)?;
             } else {
-                return Err(ReportError::NotResults { path: folder.clone() });
+                study.read_nights(folder)?;
             }
         }
+
+        let knows_earlier = |it: &Run| it.root.join(names::EARLIER).is_file();
+        study.has_nights |= study.experiments.is_empty()
+            && study.runs().count() > 1
+            && study.runs().any(knows_earlier);
         study.split_by_generator();
         Ok(study)
+    }
+
+    fn read_run(&mut self, folder: &Path) -> Result<(), ReportError> {
+        let name = folder.file_name().unwrap_or(folder.as_os_str()).to_string_lossy().into_owned();
+        let run = Run::read(folder, name)?;
+        self.add(run.config.variant.name().to_owned(), run);
+        Ok(())
+    }
+
+    fn read_nights(&mut self, folder: &Path) -> Result<(), ReportError> {
+        let mut nights = folders(folder).unwrap_or_default();
+        nights.retain(|it| RunDirectory::has_run(it));
+        if nights.is_empty() {
+            return Err(ReportError::NotResults { path: folder.to_owned() });
+        }
+
+        self.has_nights = true;
+        nights.iter().try_for_each(|night| self.read_run(night))
     }
 
     /// Runs of one variant are no repeats of each other if their generators differ.

@@ -7,19 +7,20 @@ use std::path::Path;
 use super::earlier::Earlier;
 use super::job_summary;
 use super::news::{self, Pair};
+use crate::commands::job::decisions::in_force;
 use crate::commands::job::recorded::read_labels;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::hunt::unchecked::Unchecked;
+use crate::defects::identity::Identity;
 use crate::defects::store::views::{LIST, Tally};
 use crate::fuzzing::record::format::{Aftermath, Summary};
 use msf_support::storage::{RunDirectory, names, read_json};
 
-/// What may fail a job, beside the summary's defects.
+/// What may fail a job. Nothing that is marked counts.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Failures {
-    /// New wrong answers, wrong models and crashes of the run's two solvers, and fixed defects that
-    /// fail again.
-    pub(crate) others: usize,
+    /// New defects, new findings about the run's two solvers, and fixed ones that fail again.
+    pub(crate) all: usize,
     /// New defects and findings in which the target is worse than the reference, and fixed defects
     /// that fail again.
     pub(crate) regressions: usize,
@@ -47,8 +48,12 @@ pub(in crate::commands::job) fn recount(
         // The hunt of an older run has findings about helper solvers among the others.
         let own: Vec<&Defect> =
             outcome.defects.iter().filter(|it| it.accuses_one_of(&solvers)).collect();
-        wrong = own.iter().filter(|it| !earlier.has_finding(it)).count();
-        unreduced = own.iter().filter(|it| news::is_unreduced(it)).count();
+        let is_excused = |it: &Defect| in_force().find(&Identity::of_finding(it)).is_some();
+        wrong = own.iter().filter(|it| !earlier.has_finding(it) && !is_excused(it)).count();
+        unreduced = own
+            .iter()
+            .filter(|it| news::is_unreduced(it) && news::may_be_known(it, &earlier))
+            .count();
         new = news::findings(&run.path(names::HUNT), &own, pair, &earlier);
         aftermath.wrong_answers = Some(outcome.wrong_answers() as u64);
         aftermath.other_findings = Some(outcome.other_findings() as u64);
@@ -60,14 +65,16 @@ pub(in crate::commands::job) fn recount(
     }
     summary.aftermath = aftermath;
     run.write(names::SUMMARY, &serde_json::to_vec_pretty(summary)?)?;
-    if summary.defects > 0 {
-        new.extend(news::defects(run, pair)?);
-    }
-    job_summary::write(run, summary, &new, unreduced, &earlier)?;
-    let regressions = new.iter().filter(|it| it.no_regression.is_none()).count();
+
+    let defects = if summary.defects > 0 { news::defects(run, pair)? } else { Vec::new() };
+    let slow = defects.iter().filter(|it| it.find_decision().is_none()).count();
+    new.extend(defects);
+    job_summary::write(run, summary, new.as_slice(), unreduced, &earlier)?;
+
+    new.retain(|it| it.no_regression.is_none() && it.find_decision().is_none());
     Ok(Failures {
-        others: wrong + earlier.returned().count(),
-        regressions: regressions + earlier.regressed().count(),
+        all: slow + wrong + earlier.returned().count(),
+        regressions: new.len() + earlier.regressed().count(),
     })
 }
 

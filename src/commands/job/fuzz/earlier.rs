@@ -3,14 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
-use super::mark::{Across, Mark};
 use super::news::is_unreduced;
+use crate::commands::job::decisions::in_force;
+use crate::commands::job::guard::suite::test_of_finding;
 use crate::commands::job::patterns::patterns_within;
 use crate::commands::job::recorded::{read_store, recorded};
+use crate::defects::decisions::Decision;
 use crate::defects::guard::recheck::{KnownDefect, recheck};
+use crate::defects::guard::test::Outcome as Tested;
+use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
+use crate::defects::hunt::unchecked::read_outcome;
+use crate::defects::identity::Identity;
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::{self, Scope};
 use crate::defects::store::{Entry, Session, Store};
@@ -20,14 +26,12 @@ use crate::fuzzing::record::format::{BlocksRow, Environment, Summary};
 use crate::fuzzing::record::read_summary;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
-use msf_support::storage::rendered::write_if_changed;
+use msf_support::storage::rendered::{self, write_if_changed};
 use msf_support::storage::{RunDirectory, names, read_json, read_last_row};
-
-const FILE: &str = "earlier.json";
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(super) struct Earlier {
+pub(in crate::commands::job) struct Earlier {
     /// A seed that none of them had.
     #[serde(skip)]
     pub(super) next_seed: Option<u64>,
@@ -49,9 +53,30 @@ pub(super) struct Earlier {
     /// Their defects by name.
     pub(super) defects: BTreeMap<String, KnownDefect>,
     /// Their wrong answers, wrong models and crashes.
-    findings: Vec<Mark>,
+    #[serde(deserialize_with = "read_identities")]
+    findings: Vec<Identity>,
     /// Those of them that were reduced and showed twice. Only they hide a regression.
-    settled: Vec<Mark>,
+    #[serde(deserialize_with = "read_identities")]
+    pub(super) settled: Vec<Identity>,
+    /// The folders of their defects, and of their targets' settled findings, by name.
+    #[serde(skip)]
+    folders: BTreeMap<String, PathBuf>,
+}
+
+/// Before format 8, a finding was stored as its shape and its likeness.
+fn read_identities<'de, D: Deserializer<'de>>(stored: D) -> Result<Vec<Identity>, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged)]
+    enum Stored {
+        Pair(String, Option<Likeness>),
+        Whole(Identity),
+    }
+
+    let convert = |it| match it {
+        Stored::Pair(shape, likeness) => Identity::of_likeness(&shape, likeness.as_ref()),
+        Stored::Whole(identity) => identity,
+    };
+    Ok(Vec::deserialize(stored)?.into_iter().map(convert).collect())
 }
 
 #[derive(Debug)]
@@ -66,7 +91,7 @@ struct Run {
 }
 
 impl Earlier {
-    pub(super) fn at(paths: &[PathBuf], scope: Scope) -> anyhow::Result<Self> {
+    pub(in crate::commands::job) fn at(paths: &[PathBuf], scope: Scope) -> anyhow::Result<Self> {
         let mut earlier = Earlier { scope, ..Earlier::default() };
         for path in paths {
             parts_at(whole_record(path))?.iter().try_for_each(|part| earlier.add(part))?;
@@ -78,7 +103,7 @@ impl Earlier {
 
     /// What the run in `root` has taken.
     pub(super) fn read(root: &Path) -> anyhow::Result<Self> {
-        Ok(read_json(&root.join(FILE))?.unwrap_or_default())
+        Ok(read_json(&root.join(names::EARLIER))?.unwrap_or_default())
     }
 
     /// Whether all scripts of the run in `root` stem from our generators.
@@ -89,7 +114,7 @@ impl Earlier {
     pub(super) fn write(&self, run: &RunDirectory) -> anyhow::Result<()> {
         let has_results = !self.defects.is_empty() || !self.findings.is_empty();
         if has_results || self.had_seeds || self.scope != Scope::default() {
-            run.write(FILE, &serde_json::to_vec_pretty(self)?)?;
+            run.write(names::EARLIER, &serde_json::to_vec_pretty(self)?)?;
         }
         for (file, _, defect) in self.regressed() {
             write_if_changed(&run.path(&file), defect.script.as_bytes())?;
@@ -104,6 +129,7 @@ impl Earlier {
                 self.add_run(&part.path)?;
                 part.hunt()?.iter().try_for_each(|hunt| self.add(hunt))
             }
+            PathKind::Triage => part.hunt()?.iter().try_for_each(|hunt| self.add(hunt)),
             _ => Ok(()),
         }
     }
@@ -111,8 +137,8 @@ impl Earlier {
     fn add_hunt(&mut self, path: &Path) -> anyhow::Result<()> {
         let found = read_json::<Outcome>(&path.join(hunt_names::HUNT))?.unwrap_or_default().defects;
         let settled = found.iter().filter(|it| !it.once && !is_unreduced(it));
-        add_new(&mut self.findings, found.iter().map(Mark::of));
-        add_new(&mut self.settled, settled.map(Mark::of));
+        add_new(&mut self.findings, found.iter().map(Identity::of_finding));
+        add_new(&mut self.settled, settled.map(Identity::of_finding));
         Ok(())
     }
 
@@ -128,6 +154,8 @@ impl Earlier {
 
         let (config, Environment { started_at, .. }) = recorded(path)?;
         self.had_seeds |= taken.had_seeds || config.seeds.is_some();
+        self.add_folders(path, &config.target)?;
+
         let summary = read_summary(path)?;
         self.runs.push(Run {
             root: path.to_owned(),
@@ -144,6 +172,21 @@ impl Earlier {
             it.small_skipped.wrapping_add(generations.wrapping_mul(it.small_slots) as u16)
         });
         self.small_scripts = self.small_scripts.max(reached.unwrap_or(0));
+        Ok(())
+    }
+
+    fn add_folders(&mut self, run: &Path, target: &str) -> anyhow::Result<()> {
+        let name = |what, number: &str| format!("{what} {number} of {}", run.display());
+        let defects = rendered::list(&run.join(names::DEFECTS));
+        self.folders.extend(defects.map(|(number, folder)| (name("defect", &number), folder)));
+
+        for finding in read_outcome(run)?.defects {
+            let is_settled = !finding.once && !is_unreduced(&finding) && finding.like.is_none();
+            if is_settled && finding.accuses_one_of(&[target.to_owned()]) {
+                let folder = finding.folder(&run.join(names::HUNT));
+                self.folders.insert(name("finding", &finding.number), folder);
+            }
+        }
         Ok(())
     }
 
@@ -192,6 +235,12 @@ impl Earlier {
     ) -> anyhow::Result<()> {
         let before = std::mem::take(&mut self.defects);
         self.defects = recheck(&before, store, session, interrupt)?;
+        self.recheck_findings(&before, session, interrupt)?;
+
+        for (name, defect) in &mut self.defects {
+            let in_folder = || Some(Identity::read(self.folders.get(name)?)?.0);
+            defect.identity = in_folder().or_else(|| before.get(name)?.identity.clone());
+        }
 
         let is_newly_fixed = |name: &String| {
             self.defects.get(name).is_some_and(|it| it.fixed)
@@ -204,6 +253,41 @@ impl Earlier {
                 self.beside_fixed
                     .extend(import::unreduced_beside(&read_store(&run.root)?, &reduced));
             }
+        }
+        Ok(())
+    }
+
+    /// Tries the earlier findings on the target. One that is fixed hides no new one, and one that
+    /// cannot be tried keeps its state.
+    fn recheck_findings(
+        &mut self,
+        before: &BTreeMap<String, KnownDefect>,
+        session: &Session,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<()> {
+        for (name, folder) in self.folders.iter().filter(|(it, _)| it.starts_with("finding")) {
+            let test = test_of_finding(folder, interrupt).ok().flatten();
+            let Some((test, (identity, cause))) = test.zip(Identity::read(folder)) else {
+                continue;
+            };
+
+            let was_fixed = before.get(name).is_some_and(|it| it.fixed);
+            let fixed = match test.run(&session.target, interrupt)?.outcome {
+                Tested::Error => was_fixed,
+                outcome => outcome == Tested::Pass,
+            };
+            if fixed {
+                self.findings.retain(|it| !it.is_same_as(&identity));
+                self.settled.retain(|it| !it.is_same_as(&identity));
+            }
+
+            let returned = was_fixed && !fixed;
+            let script =
+                if returned { std::fs::read_to_string(&test.file)? } else { String::new() };
+            let checks = before.get(name).map_or(0, |it| it.checks) + 1;
+            let known =
+                KnownDefect { cause, fixed, returned, script, checks, ..KnownDefect::default() };
+            self.defects.insert(name.clone(), known);
         }
         Ok(())
     }
@@ -233,30 +317,40 @@ impl Earlier {
     }
 
     pub(super) fn returned(&self) -> impl Iterator<Item = (&String, &KnownDefect)> {
-        self.defects.iter().filter(|(_, it)| it.returned)
+        self.defects.iter().filter(|(_, it)| it.returned && find_decision(it).is_none())
     }
 
     /// The defects that have returned, and not by luck: the file of each in the run's folder, and
     /// its name.
     pub(super) fn regressed(&self) -> impl Iterator<Item = (String, &String, &KnownDefect)> {
-        let numbered = (1..).zip(self.defects.iter().filter(|(_, it)| it.has_regressed()));
+        let numbered = (1..).zip(self.returned().filter(|(_, it)| it.has_regressed()));
         numbered
             .map(|(number, (name, it))| (format!("{}/{number:03}.smt2", names::RETURNED), name, it))
     }
 
     pub(super) fn has_finding(&self, finding: &Defect) -> bool {
-        self.findings.iter().any(|mark| mark.fits(finding, Across::Versions))
+        has(&self.findings, finding)
     }
 
-    pub(super) fn has_settled(&self, finding: &Defect) -> bool {
-        self.settled.iter().any(|mark| mark.fits(finding, Across::Versions))
+    pub(in crate::commands::job) fn has_settled(&self, finding: &Defect) -> bool {
+        has(&self.settled, finding)
     }
 }
 
-fn add_new(all: &mut Vec<Mark>, marks: impl IntoIterator<Item = Mark>) {
-    for mark in marks {
-        if !all.contains(&mark) {
-            all.push(mark);
+fn has(known: &[Identity], finding: &Defect) -> bool {
+    let identity = Identity::of_finding(finding);
+    known.iter().any(|it| it.is_same_as(&identity))
+}
+
+fn add_new(all: &mut Vec<Identity>, further: impl IntoIterator<Item = Identity>) {
+    for identity in further {
+        if !all.contains(&identity) {
+            all.push(identity);
         }
     }
+}
+
+/// What is decided on a defect of an earlier run.
+pub(super) fn find_decision(defect: &KnownDefect) -> Option<&'static Decision> {
+    in_force().find(defect.identity.as_ref()?)
 }

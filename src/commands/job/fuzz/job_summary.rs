@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::Path;
 
-use super::earlier::Earlier;
+use super::earlier::{Earlier, find_decision};
 use super::news::New;
 use crate::commands::gate::Gate;
 use crate::defects::guard::recheck::KnownDefect;
@@ -34,6 +34,10 @@ pub(super) fn write(
     unreduced: usize,
     earlier: &Earlier,
 ) -> anyhow::Result<()> {
+    let (marked, news): (Vec<&New>, Vec<&New>) =
+        news.iter().partition(|it| it.find_decision().is_some());
+    let news = &news[..];
+
     let short = |text: &str| with_short_names(text, &[&summary.target, &summary.reference]);
     let incomplete = sum_up_search(run.root(), summary).why_incomplete();
     let search = match incomplete.clone() {
@@ -64,6 +68,7 @@ pub(super) fn write(
         page.failure(&format!("Fails again, {}", plain(name)), &again);
     }
     page.others(news, earlier.scope);
+    page.marked(&marked);
     for (number, why) in withdrawn_in(&run.path(names::TRIAGE)) {
         let _ = writeln!(page.text, "\nDefect {number:03} is withdrawn: {}.", plain(&why));
     }
@@ -101,7 +106,7 @@ pub(super) fn describe_tried(run: &Path, summary: &Summary) -> String {
     }
 }
 
-fn heading(summary: &Summary, tried: &str, news: &[New], earlier: &Earlier) -> String {
+fn heading(summary: &Summary, tried: &str, news: &[&New], earlier: &Earlier) -> String {
     let regressions = news.iter().filter(|it| it.no_regression.is_none()).count();
     let returned = earlier.returned().count();
     let counts = [
@@ -160,7 +165,7 @@ impl Page<'_> {
         self.case(&new.name, self.failed(new));
     }
 
-    fn others(&mut self, news: &[New], scope: Scope) {
+    fn others(&mut self, news: &[&New], scope: Scope) {
         for (place, (new, because)) in
             news.iter().filter_map(|it| Some((it, it.no_regression?))).enumerate()
         {
@@ -179,16 +184,35 @@ impl Page<'_> {
         }
     }
 
+    fn marked(&mut self, marked: &[&New]) {
+        self.text.extend(marked.first().map(|_| "\n## Marked defects\n\n"));
+        for new in marked {
+            let decision = new.find_decision().map(ToString::to_string).unwrap_or_default();
+            let _ = writeln!(self.text, "- {}: {} ({})", new.name, new.why, plain(&decision));
+            self.case(&new.name, Outcome::Skipped(decision));
+        }
+    }
+
     fn known(&mut self, earlier: &Earlier) {
-        let others = earlier.defects.iter().filter(|(_, it)| !it.has_regressed());
-        for (place, (name, KnownDefect { cause, fixed, returned, .. })) in others.enumerate() {
+        let others = earlier
+            .defects
+            .iter()
+            .filter(|(_, it)| !it.has_regressed() || find_decision(it).is_some());
+        for (place, (name, defect)) in others.enumerate() {
+            let KnownDefect { cause, fixed, returned, .. } = defect;
+            let decision = find_decision(defect).map(|it| format!("; {}", plain(&it.to_string())));
             let heading = if place == 0 { "\n## Known defects\n\n" } else { "" };
             let state = match (fixed, returned) {
                 (true, _) => "**fixed**",
-                (_, true) => "fails again, but is no proven regression",
+                (_, true) if decision.is_none() => "fails again, but is no proven regression",
                 _ => "still fails",
             };
-            let _ = writeln!(self.text, "{heading}- {state}: {cause} ({})", plain(name));
+            let _ = writeln!(
+                self.text,
+                "{heading}- {state}: {cause} ({}{})",
+                plain(name),
+                decision.unwrap_or_default()
+            );
             self.case(
                 name,
                 if *fixed { Outcome::Passed } else { Outcome::Skipped(format!("known: {cause}")) },

@@ -6,14 +6,16 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 
 use super::earlier::Earlier;
-use super::mark::{Across, group_alike};
+use crate::commands::job::decisions::in_force;
+use crate::defects::decisions::Decision;
+use crate::defects::hunt::findings::Details;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
+use crate::defects::identity::{Identity, group_by_cause};
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;
-use crate::defects::oracle::testimony::Testimony;
 use crate::defects::reports::{CauseReport, Doubt};
 use crate::defects::results::script_files_of;
 use crate::defects::store::views::REPORT_JSON;
@@ -33,6 +35,12 @@ pub(super) struct New {
     pub(super) example: Option<String>,
     /// `None` of a regression.
     pub(super) no_regression: Option<&'static str>,
+}
+
+impl New {
+    pub(super) fn find_decision(&self) -> Option<&'static Decision> {
+        in_force().find_in(self.script.parent()?)
+    }
 }
 
 /// The labels of a run's solvers.
@@ -117,8 +125,8 @@ pub(super) fn findings(
     pair: Pair<'_>,
     earlier: &Earlier,
 ) -> Vec<New> {
-    let open = found.iter().copied().filter(|it| !is_unreduced(it) && !earlier.has_settled(it));
-    let mut groups = group_alike(open, |finding| finding, Across::Solvers);
+    let open = found.iter().copied().filter(|it| !may_be_known(it, earlier));
+    let mut groups = group_by_cause(open, |it| Identity::of_finding(it).without_solvers());
     groups.sort_by_key(|group| group[0].kind == FindingKind::Crash);
     let new = |group: &Vec<&Defect>| {
         let is_in = |finding: &Defect, solver: &str| finding.solvers.iter().any(|it| it == solver);
@@ -151,15 +159,7 @@ pub(super) fn findings(
     groups.iter().map(new).collect()
 }
 
-/// What is needed of a finding's record.
-#[derive(Deserialize)]
-struct Record {
-    testimonies: Vec<Testimony>,
-    /// Only the finding of a solver with a safe mode has it.
-    support: Option<Support>,
-}
-
-fn read_record(finding: &Defect, hunt: &Path) -> Option<Record> {
+fn read_record(finding: &Defect, hunt: &Path) -> Option<Details> {
     read_json(&finding.folder(hunt).join(FINDING_JSON)).ok().flatten()
 }
 
@@ -183,6 +183,15 @@ fn fails_alike(finding: &Defect, hunt: &Path, pair: Pair<'_>) -> bool {
         FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => reference.model_is_wrong(),
         _ => reference.answers == target.answers,
     })
+}
+
+/// An unreduced finding may have any known cause of its kind.
+pub(super) fn may_be_known(finding: &Defect, earlier: &Earlier) -> bool {
+    let identity = Identity::of_finding(finding);
+    let mut known = earlier.settled.iter().chain(in_force().all().iter().map(|it| &it.cause));
+
+    earlier.has_settled(finding)
+        || (is_unreduced(finding) && known.any(|it| it.has_kind_of(&identity)))
 }
 
 /// Whether the budget left it too large to tell its cause. A crash is told by its place.
@@ -258,7 +267,8 @@ mod tests {
                 ("finding 2", Some("the reference has it too")),
                 ("finding 3", None),
                 ("finding 5", Some("only the reference has it")),
-                ("finding 7", Some("the reference has it too"))
+                ("finding 7", Some("the reference has it too")),
+                ("finding 6", None)
             ]
         );
     }

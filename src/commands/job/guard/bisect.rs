@@ -14,9 +14,11 @@ use crate::commands::job::solvers::provided;
 use crate::defects::guard::history::{
     Bisected, Build, Commits, Ends, History, Releases, Verdict, bisect,
 };
+use crate::defects::oracle::prover::InstalledProver;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::duration::parse_duration;
+use msf_support::note;
 use msf_support::number::counted;
 
 #[derive(Clone, Debug, clap::Args)]
@@ -71,7 +73,7 @@ pub(crate) struct Bisect {
 
 impl Bisect {
     pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
-        let tests = self.suite.tests(true, &[], interrupt)?;
+        let mut tests = self.suite.tests(true, &[], interrupt)?;
         let profiles = self.suite.profiles()?;
         let provide = |spec: &SolverSpec| provided(spec, &profiles, interrupt);
         let ends = Ends { good: &self.good, bad: &self.bad };
@@ -84,6 +86,20 @@ impl Bisect {
             }
             None => Box::new(Releases::of(ends, &profiles, &provide, interrupt)?),
         };
+        if self.build.is_none() {
+            let options = SolverSpec::parse(&self.bad)?.options;
+            let good = provide(&SolverSpec { options, ..self.good.parse()? })?;
+            let good = InstalledProver::new(good);
+            for test in &mut tests {
+                if test.expect_answers_of(&good, interrupt)? {
+                    note::once(&format!(
+                        "where a script states no answer, that of {} counts",
+                        self.good
+                    ));
+                }
+            }
+        }
+
         let bisected = bisect(history.as_mut(), &tests, interrupt)?;
         self.print(&bisected, output)?;
         stores::record(&bisected.verdicts)

@@ -5,6 +5,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use super::suite::Suite;
+use crate::commands::job::decisions::{DecisionsFile, in_force};
 use crate::commands::job::place::new_folder;
 use crate::commands::job::solvers::{installed_verifiers, provided};
 use crate::defects::guard::export::Format;
@@ -42,6 +43,8 @@ pub(crate) struct Export {
     /// A new folder for the tests
     #[arg(long, short, value_name = "DIR")]
     out: PathBuf,
+    #[command(flatten)]
+    decisions: DecisionsFile,
 }
 
 impl Export {
@@ -99,7 +102,13 @@ impl Export {
     }
 
     pub(crate) fn run(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<()> {
+        self.decisions.put_in_force()?;
         let mut tests = self.suite.tests(false, &[], interrupt)?;
+        tests.retain(|test| {
+            let decision = test.find_decision(in_force()).filter(|it| !it.awaits_fix());
+            decision.inspect(|it| say!("note: {} is left out: {it}", test.name)).is_none()
+        });
+
         // They would cancel the limits that a test gets here.
         for test in &mut tests {
             remove_own_limits(&mut test.script);

@@ -9,6 +9,7 @@ use serde_json::json;
 
 use super::suite::Suite;
 use crate::commands::exit::{self, Status};
+use crate::commands::job::decisions::{DecisionsFile, in_force};
 use crate::commands::job::solvers::provided;
 use crate::defects::guard::test::{Outcome, Tested};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
@@ -56,6 +57,8 @@ pub(crate) struct Regress {
     /// Print the results as JSON
     #[arg(long)]
     json: bool,
+    #[command(flatten)]
+    decisions: DecisionsFile,
 }
 
 impl Regress {
@@ -75,6 +78,10 @@ impl Regress {
     }
 
     fn test_all(&self, interrupt: &Interrupt, output: &mut dyn Write) -> anyhow::Result<Status> {
+        // `git bisect run` looks for the commit of a defect, whatever is decided on it.
+        if !self.bisect {
+            self.decisions.put_in_force()?;
+        }
         let tests =
             self.suite.tests(self.witnesses, std::slice::from_ref(&self.target), interrupt)?;
         let target =
@@ -83,28 +90,39 @@ impl Regress {
         let results: Vec<Tested> = pool.install(|| {
             tests.par_iter().map(|test| test.run(&target, interrupt)).collect::<Result<_, _>>()
         })?;
-        let [passed, failed, errors] = [Outcome::Pass, Outcome::Fail, Outcome::Error]
-            .map(|it| results.iter().filter(|result| result.outcome == it).count());
-        let (mut rows, mut cases) = (Vec::new(), Vec::new());
+
+        let mut counted_outcomes = Vec::new();
+        let mut rows = Vec::new();
+        let mut cases = Vec::new();
         for (test, Tested { outcome, detail, seconds }) in tests.iter().zip(results) {
+            let name = &test.name;
+            let decision = test.find_decision(in_force());
+            let excuse = decision.filter(|_| outcome != Outcome::Pass);
+            counted_outcomes.extend(excuse.is_none().then_some(outcome));
+
             if !self.json {
-                writeln!(
-                    output,
-                    "{:5} {}: {detail} ({seconds:.2} s)",
-                    format!("{outcome:?}").to_uppercase(),
-                    test.name
-                )?;
+                let word = excuse.map_or(format!("{outcome:?}").to_uppercase(), |_| "KNOWN".into());
+                let marked = decision.map(|it| format!("; marked: {it}")).unwrap_or_default();
+                writeln!(output, "{word:5} {name}: {detail} ({seconds:.2} s){marked}")?;
             }
             rows.push(json!({
-                "name": test.name, "outcome": outcome, "detail": detail, "seconds": seconds
+                "name": name, "outcome": outcome, "detail": detail, "seconds": seconds,
+                "decision": decision.map(ToString::to_string)
             }));
-            let failure =
-                junit::Outcome::Failed { why: detail, text: test.file.display().to_string() };
-            cases.push(Case {
-                name: test.name.clone(),
-                outcome: if outcome == Outcome::Pass { junit::Outcome::Passed } else { failure },
-            });
+
+            let outcome = match excuse {
+                Some(excuse) => junit::Outcome::Skipped(excuse.to_string()),
+                None if outcome == Outcome::Pass => junit::Outcome::Passed,
+                None => {
+                    junit::Outcome::Failed { why: detail, text: test.file.display().to_string() }
+                }
+            };
+            cases.push(Case { name: name.clone(), outcome });
         }
+
+        let [passed, failed, errors] = [Outcome::Pass, Outcome::Fail, Outcome::Error]
+            .map(|it| counted_outcomes.iter().filter(|&&outcome| outcome == it).count());
+        let excused = tests.len() - counted_outcomes.len();
         if self.json {
             writeln!(
                 output,
@@ -114,15 +132,21 @@ impl Regress {
                     "passed": passed,
                     "failed": failed,
                     "errors": errors,
+                    "excused": excused,
                     "tests": rows
                 })
             )?;
         } else {
             writeln!(
                 output,
-                "{} passes {passed} of {}",
+                "{} passes {passed} of {}{}",
                 target.name(),
-                counted(tests.len(), "test")
+                counted(tests.len(), "test"),
+                if excused > 0 {
+                    format!(", and is excused from {excused}")
+                } else {
+                    String::new()
+                }
             )?;
         }
         self.junit

@@ -67,6 +67,16 @@ impl Suite {
     }
 }
 
+/// The test of the finding in a folder, unless it is a mere disagreement.
+pub(in crate::commands::job) fn test_of_finding(
+    folder: &Path,
+    interrupt: &Interrupt,
+) -> anyhow::Result<Option<Test>> {
+    let files = &UsersFiles(Reader::new(&[], None, interrupt));
+    let suite = suite::Suite { files, named: &[], limit: None, all_examples: false };
+    Ok(suite.tests(suite::script_of(folder).as_slice())?.pop())
+}
+
 struct UsersFiles<'a>(Reader<'a>);
 
 impl Files for UsersFiles<'_> {

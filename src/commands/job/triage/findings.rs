@@ -2,10 +2,12 @@
 
 use std::path::Path;
 
-use crate::commands::job::fuzz::mark::{Across, group_alike};
+use crate::commands::job::decisions::in_force;
+use crate::commands::job::fuzz::earlier::Earlier;
 use crate::commands::job::recorded::read_labels;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::unchecked::{Unchecked, read_outcome};
+use crate::defects::identity::{Identity, group_by_cause};
 use crate::defects::reports::Finding;
 use crate::defects::store::Store;
 use msf_support::storage::names;
@@ -31,7 +33,7 @@ impl Hunts {
             found.extend(own.map(|finding| (run, finding)));
         }
 
-        let groups = group_alike(found, |(_, finding)| finding, Across::Versions);
+        let groups = group_by_cause(found, |(_, finding)| Identity::of_finding(finding));
         let mut findings: Vec<Finding> = groups.iter().filter_map(|it| summarise(it)).collect();
         findings.sort_by_key(|it| std::cmp::Reverse(it.runs));
         Ok(Hunts { findings, unchecked_suspects })
@@ -39,17 +41,21 @@ impl Hunts {
 }
 
 /// The findings of a store whose view is in `folder`.
-pub(super) fn list_own(store: &Store, folder: &Path) -> Vec<Finding> {
+pub(super) fn list_own(store: &Store, folder: &Path, known: &Earlier) -> Vec<Finding> {
     let target = std::slice::from_ref(&store.setting().conditions.target);
-    let describe = |defect: &Defect| Finding {
-        because: defect.explain(),
-        folder: defect.folder(folder).display().to_string(),
-        runs: 1,
-        fails_check: defect.accuses_one_of(target) && !defect.once,
+    let describe = |defect: &Defect| {
+        let decision = in_force().find(&Identity::of_finding(defect)).map(ToString::to_string);
+        let excuse = decision.or(known.has_settled(defect).then(|| "known".to_owned()));
+        Finding {
+            because: defect.explain(),
+            folder: defect.folder(folder).display().to_string(),
+            runs: 1,
+            fails_check: defect.accuses_one_of(target) && !defect.once && excuse.is_none(),
+            excuse,
+        }
     };
 
-    let defects = store.findings().reports().iter().map(|it| &it.defect);
-    defects.filter(|it| it.like.is_none()).map(describe).collect()
+    store.findings().reports().iter().map(|it| describe(&it.defect)).collect()
 }
 
 /// The findings of a group come in the order of their runs.
@@ -58,6 +64,7 @@ fn summarise(group: &[(&Path, Defect)]) -> Option<Finding> {
     Some(Finding {
         because: smallest.explain(),
         fails_check: false,
+        excuse: in_force().find(&Identity::of_finding(smallest)).map(ToString::to_string),
         folder: smallest.folder(&run.join(names::HUNT)).display().to_string(),
         runs: group.chunk_by(|one, other| one.0 == other.0).count(),
     })

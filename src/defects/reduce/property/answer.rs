@@ -6,6 +6,7 @@ use parking_lot::{Mutex, MutexGuard};
 
 use super::{Judgement, Meter, Prescreen, Property, Rigour};
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::reduce::slicing::has_many_assertions;
@@ -132,6 +133,11 @@ impl<'a> KeptAnswer<'a> {
             reference.zip(other.filter(Answer::is_solved)),
         );
         let kept = match keeps {
+            // An error during solving is a result, but one that comes without a query is not.
+            Keeps::Result if answer.is_refusal() && !answers.is_empty() => {
+                let check = AnswerCheck { provers: &[], limit: unsettled.limit, interrupt };
+                check.reads(target, script, &mut 0.0)?
+            }
             Keeps::Result => matches!(answer, Answer::Sat | Answer::Unsat | Answer::Unknown(_)),
             Keeps::Crash => matches!(answer, Answer::Crash(_)),
             Keeps::InvalidModel => matches!(answer, Answer::InvalidModel(_)),
@@ -293,10 +299,11 @@ impl Property for KeptAnswer<'_> {
     }
 }
 
-/// Whether two answers are one: the same word and, of a crash, the same place.
+/// Whether two answers are one: the same word and, of a crash or an error, the same place.
 fn alike(one: &Answer, other: &Answer) -> bool {
     match (one, other) {
         (Answer::Crash(one), Answer::Crash(other)) => is_same_crash(one, other),
+        _ if one.is_refusal() => other.is_refusal() && is_same_crash(one.detail(), other.detail()),
         _ => one.name() == other.name(),
     }
 }

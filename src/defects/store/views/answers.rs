@@ -35,6 +35,10 @@ pub(super) fn write_suspects(
     let mut table = Table::open(&root.join(run_names::SUSPECT_TABLE))?;
     if written.is_none() && !suspects.is_empty() {
         table.keep_while(|_| false)?;
+        // A kill may have left the hidden file that was to become a script.
+        let is_ours =
+            |name: &str| name.strip_suffix(".smt2").is_some_and(|it| it.parse::<u32>().is_ok());
+        rendered::prune(&folder, &|name| !name.starts_with('.'), &is_ours)?;
     }
 
     for suspect in &suspects[written.unwrap_or(0)..] {

@@ -37,6 +37,7 @@ impl List {
             dropped: list_dropped(store, &defects, stopped.unwrap_or(Stopped::Budget)),
             defects,
             unreduced: list_unreduced(store),
+            marked: BTreeMap::new(),
             findings: Vec::new(),
             unchecked_suspects: 0,
             stopped,

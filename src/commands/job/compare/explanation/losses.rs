@@ -90,8 +90,22 @@ pub(super) fn triage(
     let names = script_files_of(&triage.inputs)?.into_iter().map(|it| it.name);
     note_dropped(&mut losses, &names.zip(0..).collect(), &list.dropped);
 
+    for row in &mut losses {
+        // A query with two causes is excused only if both are.
+        let causes =
+            list.defects.iter().filter(|it| it.members.iter().any(|it| it.path == row.path));
+        let decisions: Option<Vec<_>> = causes.map(|it| list.marked.get(&it.number)).collect();
+        let of_change = row.change.and_then(|it| list.marked.get(&it));
+        decisions.and(of_change).inspect(|decision| row.excuse(decision));
+    }
+
     compared.changes = list.defects.iter().map(|it| describe(it, &losses)).collect();
-    suspects::note_findings(compared, &outcome, builds.map(|build| build.prover.name()));
+    suspects::note_findings(
+        compared,
+        &outcome,
+        &list.findings,
+        builds.map(|build| build.prover.name()),
+    );
     Ok(if list.stopped.is_some() { Progress::Cut } else { Progress::Finished })
 }
 

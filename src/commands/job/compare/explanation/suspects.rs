@@ -8,6 +8,7 @@ use crate::defects::compare::{Compared, Finding, Pair, Row};
 use crate::defects::hunt::outcome::{Defect, Outcome, names};
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::role::Role;
+use crate::defects::reports;
 use crate::defects::store::{Source, Suspect};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_solvers::solver::process::Interrupt;
@@ -36,10 +37,23 @@ pub(super) fn list(
     Ok(suspects)
 }
 
-pub(super) fn note_findings(compared: &mut Compared, outcome: &Outcome, solvers: Pair<&str>) {
+/// `listed` has a row for each of the outcome's defects.
+pub(super) fn note_findings(
+    compared: &mut Compared,
+    outcome: &Outcome,
+    listed: &[reports::Finding],
+    solvers: Pair<&str>,
+) {
     for row in &mut compared.queries {
         note_proof(row, outcome, solvers);
+
+        let own =
+            outcome.defects.iter().zip(listed).filter(|(it, _)| outcome.is_shown_by(it, &row.name));
+        let excuses: Option<Vec<_>> = own.map(|(_, it)| it.excuse.as_ref()).collect();
+        excuses.unwrap_or_default().first().inspect(|excuse| row.excuse(excuse));
     }
+
+    compared.score_again();
 
     let describe = |defect: &Defect| Finding {
         because: defect.explain(),

@@ -1,0 +1,214 @@
+//! What stays of a cause from one run and build to the next. Known findings, decisions and the
+//! history of nights all go by it.
+//!
+//! It joins less than a store does, which can run the solvers. In doubt two causes differ, because
+//! a known one must not hide a new one.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use serde::{Deserialize, Serialize};
+
+use crate::defects::hunt::likeness::Likeness;
+use crate::defects::hunt::outcome::Defect;
+use crate::defects::hunt::outcome::names::FINDING_JSON;
+use crate::defects::reports::CauseReport;
+use crate::defects::results::name_of;
+use crate::defects::shape::shape;
+use crate::defects::store::views::{REPORT_JSON, SCRIPT};
+use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
+use msf_support::storage::{names, read_json};
+
+/// It has none of a user's words.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
+pub(crate) struct Identity {
+    /// `slow`, `growing`, or what is wrong.
+    kind: String,
+    /// Of a finding: who is wrong, without versions and folders.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    solvers: Vec<String>,
+    /// The hash of the reduced script, up to names and literals.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    shape: Option<String>,
+    operators: BTreeSet<String>,
+    /// The function in which the target is stuck, or the signal of a crash.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    place: Option<String>,
+    /// What decides alone: a loop with its repeating caller, or the message of a crash.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fault: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    changed_function: Option<String>,
+    /// The option that undoes the change.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cure: Option<String>,
+}
+
+impl Identity {
+    /// Of a slow defect with this reduced script. Formats 1 and 2 have no report on its cause.
+    pub(crate) fn of_defect(cause: Option<&CauseReport>, script: &str) -> Self {
+        let growth = cause.and_then(|it| it.growth.as_ref());
+        let text = growth.map_or(script, |it| &it.example);
+        let script = parse_lenient(text, "", &ParseOptions::default()).ok();
+        let shape = script.as_ref().map(|it| format!("{:032x}", shape(it)));
+
+        let kind = if growth.is_some() { "growing" } else { "slow" }.to_owned();
+        let Some(cause) = cause else { return Identity { kind, shape, ..Identity::default() } };
+
+        let chain = growth.and_then(|it| it.chain.as_ref()).filter(|it| it.not_counted.is_none());
+        let cure = cause.diagnosis.as_ref().and_then(|it| it.undoing_cure());
+        Identity {
+            kind,
+            solvers: Vec::new(),
+            shape,
+            operators: cause.operators.clone(),
+            place: cause.function.clone(),
+            fault: chain.map(|it| format!("{} below {}", it.function, it.repeater)),
+            changed_function: cause.changed_function.clone(),
+            cure: cure.map(|it| it.argument.clone()),
+        }
+    }
+
+    pub(crate) fn of_finding(finding: &Defect) -> Self {
+        let mut identity = Identity::of_likeness(&finding.shape, finding.likeness.as_ref());
+        identity.kind = finding.kind.family().name().to_owned();
+        identity.solvers = name_solvers(&finding.solvers);
+        identity.operators.extend(finding.operators.iter().cloned());
+        identity
+    }
+
+    /// Of a finding of which only this is known, as in an `earlier.json` before format 8.
+    pub(crate) fn of_likeness(shape: &str, likeness: Option<&Likeness>) -> Self {
+        let shape = Some(shape.to_owned()).filter(|it| !it.is_empty());
+        let Some(likeness) = likeness else { return Identity { shape, ..Identity::default() } };
+
+        // Every stack overflow and null pointer ends with the same signal.
+        let place = likeness.place().map(str::to_owned);
+        Identity {
+            kind: likeness.direction().to_owned(),
+            solvers: name_solvers(likeness.solvers()),
+            shape,
+            operators: likeness.operators().into_iter().map(str::to_owned).collect(),
+            fault: place.clone().filter(|it| !it.starts_with("signal ")),
+            place,
+            ..Identity::default()
+        }
+    }
+
+    /// Of the defect or finding in a folder, with its cause in a line of Markdown.
+    pub(crate) fn read(folder: &Path) -> Option<(Self, String)> {
+        #[derive(Deserialize)]
+        struct Record {
+            defect: Option<Defect>,
+            cause: Option<CauseReport>,
+        }
+        let read = |name| read_json::<Record>(&folder.join(name)).ok().flatten();
+
+        if let Some(finding) = read(FINDING_JSON).and_then(|it| it.defect) {
+            let identity = Identity::of_finding(&finding);
+            let title = format!("{} of {}", finding.kind, identity.solvers.join(", "));
+            return Some((identity, title));
+        }
+
+        let cause = read(REPORT_JSON).and_then(|it| it.cause);
+        let mut files = [names::REDUCED, SCRIPT].into_iter();
+        let script = files.find_map(|it| std::fs::read_to_string(folder.join(it)).ok())?;
+        let title = cause.as_ref().map_or_else(|| "slow".to_owned(), CauseReport::headline);
+        Some((Identity::of_defect(cause.as_ref(), &script), title))
+    }
+
+    /// The same cause in whichever solver.
+    pub(crate) fn without_solvers(self) -> Self {
+        Identity { solvers: Vec::new(), ..self }
+    }
+
+    /// Whether the same solvers fail in the same way, as far as both say.
+    pub(crate) fn has_kind_of(&self, other: &Identity) -> bool {
+        self.kind.is_empty()
+            || other.kind.is_empty()
+            || (self.kind == other.kind && self.solvers == other.solvers)
+    }
+
+    /// The strongest evidence that both have decides.
+    pub(crate) fn is_same_as(&self, other: &Identity) -> bool {
+        let compare = |part: fn(&Identity) -> &Option<String>| {
+            Some(part(self).as_ref()? == part(other).as_ref()?)
+        };
+        if !self.has_kind_of(other) {
+            return false;
+        }
+
+        if let Some(is_same) = compare(|it| &it.changed_function) {
+            return is_same;
+        }
+        if compare(|it| &it.shape) == Some(true) || compare(|it| &it.cure) == Some(true) {
+            return true;
+        }
+
+        let [ours, theirs] = [&self.operators, &other.operators];
+        compare(|it| &it.fault).unwrap_or_else(|| match compare(|it| &it.place) {
+            Some(is_there) => is_there && (ours.is_subset(theirs) || theirs.is_subset(ours)),
+            None => !ours.is_empty() && ours == theirs,
+        })
+    }
+}
+
+fn name_solvers(solvers: &[String]) -> Vec<String> {
+    let name = |it: &String| name_of(Path::new(it.split(['@', ' ']).next().unwrap_or_default()));
+    solvers.iter().map(name).collect::<BTreeSet<_>>().into_iter().collect()
+}
+
+/// Groups the items that have the cause of a group's first one, and keeps their order.
+pub(crate) fn group_by_cause<T>(
+    items: impl IntoIterator<Item = T>,
+    identify: impl Fn(&T) -> Identity,
+) -> Vec<Vec<T>> {
+    let mut groups: Vec<(Identity, Vec<T>)> = Vec::new();
+    for item in items {
+        let identity = identify(&item);
+        match groups.iter_mut().find(|(first, _)| first.is_same_as(&identity)) {
+            Some((_, group)) => group.push(item),
+            None => groups.push((identity, vec![item])),
+        }
+    }
+    groups.into_iter().map(|(_, group)| group).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn is_same(one: &str, other: &str) -> bool {
+        let [one, other] = [one, other].map(|it| {
+            let text = format!("kind = 'slow'\n{}", it.replace(';', "\n"));
+            toml::from_str::<Identity>(&text).expect("an identity")
+        });
+        assert_eq!(one.is_same_as(&other), other.is_same_as(&one));
+        one.is_same_as(&other)
+    }
+
+    #[test]
+    fn a_function_or_a_signal_alone_does_not_make_two_causes_one() {
+        let at = "place = 'signal 11'; operators = ['str.at']";
+        assert!(is_same(at, "place = 'signal 11'; operators = ['str.at', 'div']"));
+        assert!(!is_same(at, "place = 'signal 11'; operators = ['div']"));
+        assert!(!is_same(at, "place = 'signal 6'; operators = ['str.at']"));
+    }
+
+    #[test]
+    fn a_loop_or_a_message_decides_whatever_the_operators_are() {
+        assert!(is_same("fault = 'a'; operators = ['div']", "fault = 'a'; operators = ['mod']"));
+        assert!(!is_same("fault = 'a'; operators = ['div']", "fault = 'b'; operators = ['div']"));
+    }
+
+    #[test]
+    fn another_changed_function_is_another_cause_even_of_the_same_script() {
+        assert!(is_same("shape = '1'; changed-function = 'a'", "shape = '1'"));
+        assert!(!is_same(
+            "shape = '1'; changed-function = 'a'",
+            "shape = '1'; changed-function = 'b'"
+        ));
+        assert!(!is_same("", ""), "nothing is known of either");
+    }
+}
