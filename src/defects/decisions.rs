@@ -104,28 +104,34 @@ impl Decisions {
         cause
     }
 
-    /// Writes the file with `new` in place of the decisions on a cause.
-    pub(crate) fn replace(&self, cause: &Identity, new: Option<Decision>) -> anyhow::Result<()> {
+    /// Writes the file with `new` in place of the first decision on a cause. Without one, all on
+    /// that cause go.
+    pub(crate) fn replace(&self, cause: &Identity, new: Option<&Decision>) -> anyhow::Result<()> {
+        let goes = |it: &Decision| match new {
+            Some(_) => Some(it) == self.find(cause),
+            None => it.cause.is_same_as(cause),
+        };
+
         let mut text = String::new();
         let mut decisions = self.all.iter();
         let mut is_replaced = false;
 
         for line in self.text.split_inclusive('\n') {
             if line.trim_start().starts_with(HEADER) {
-                is_replaced = decisions.next().is_some_and(|it| it.cause.is_same_as(cause));
+                is_replaced = decisions.next().is_some_and(goes);
             }
             if !is_replaced || line.trim_start().starts_with('#') {
                 text.push_str(line);
             }
         }
 
-        let added = toml::to_string(&File { decision: new.iter().cloned().collect() })?;
+        let added = toml::to_string(&File { decision: new.into_iter().cloned().collect() })?;
         let parts = [text.trim_end(), if new.is_some() { &added } else { "" }];
         let text = parts.join("\n\n").trim().to_owned() + "\n";
 
-        let kept = self.all.iter().filter(|it| !it.cause.is_same_as(cause));
+        let kept = self.all.iter().filter(|it| !goes(it));
         let written = Decisions::parse(&self.path, text).ok();
-        let written = written.filter(|it| it.all.iter().eq(kept.chain(&new)));
+        let written = written.filter(|it| it.all.iter().eq(kept.chain(new)));
         ensure!(
             written.is_some(),
             "{} stays as it is, because not each of its decisions begins with a line {HEADER}",
@@ -149,13 +155,13 @@ mod tests {
         let folder = tempfile::tempdir().expect("a folder");
         let path = folder.path().join("decisions.toml");
         let read = || std::fs::read_to_string(&path).expect("a file");
-        let change = |text: String, shape, new| {
+        let change = |text: String, shape, new: Option<&Decision>| {
             let decisions = Decisions::parse(&path, text).expect("decisions");
             decisions.replace(&decide(shape).cause, new).expect("a file");
         };
 
-        change("# ours\n".to_owned(), "a", Some(decide("a")));
-        change(read() + "# about b\n", "b", Some(decide("b")));
+        change("# ours\n".to_owned(), "a", Some(&decide("a")));
+        change(read() + "# about b\n", "b", Some(&decide("b")));
         change(read().replace('\n', "\r\n"), "a", None);
 
         assert!(read().starts_with("# ours\r\n\r\n# about b\r\n"), "{}", read());

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::Defect;
@@ -17,6 +18,8 @@ use crate::defects::results::name_of;
 use crate::defects::shape::shape;
 use crate::defects::store::views::{REPORT_JSON, SCRIPT};
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
+use msf_support::digest::half_of;
+use msf_support::markdown::code;
 use msf_support::storage::{names, read_json};
 
 /// It has none of a user's words.
@@ -35,7 +38,7 @@ pub(crate) struct Identity {
     /// The function in which the target is stuck, or the signal of a crash.
     #[serde(skip_serializing_if = "Option::is_none")]
     place: Option<String>,
-    /// What decides alone: a loop with its repeating caller, or the message of a crash.
+    /// What decides alone: a loop with its repeating caller, or the hash of a crash's message.
     #[serde(skip_serializing_if = "Option::is_none")]
     fault: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -74,7 +77,10 @@ impl Identity {
         let mut identity = Identity::of_likeness(&finding.shape, finding.likeness.as_ref());
         identity.kind = finding.kind.family().name().to_owned();
         identity.solvers = name_solvers(&finding.solvers);
-        identity.operators.extend(finding.operators.iter().cloned());
+        // An unreduced script has so many operators that it would hide other crashes.
+        if finding.size_note.is_none() {
+            identity.operators.extend(finding.operators.iter().cloned());
+        }
         identity
     }
 
@@ -83,15 +89,17 @@ impl Identity {
         let shape = Some(shape.to_owned()).filter(|it| !it.is_empty());
         let Some(likeness) = likeness else { return Identity { shape, ..Identity::default() } };
 
-        // Every stack overflow and null pointer ends with the same signal.
-        let place = likeness.place().map(str::to_owned);
+        // Every stack overflow and null pointer ends with the same signal. A message may quote
+        // the script.
+        let signal = likeness.place().filter(|it| it.starts_with("signal "));
+        let message = likeness.place().filter(|_| signal.is_none());
         Identity {
             kind: likeness.direction().to_owned(),
             solvers: name_solvers(likeness.solvers()),
             shape,
             operators: likeness.operators().into_iter().map(str::to_owned).collect(),
-            fault: place.clone().filter(|it| !it.starts_with("signal ")),
-            place,
+            fault: message.map(|it| half_of(Sha256::new_with_prefix(it))),
+            place: signal.map(str::to_owned),
             ..Identity::default()
         }
     }
@@ -107,7 +115,9 @@ impl Identity {
 
         if let Some(finding) = read(FINDING_JSON).and_then(|it| it.defect) {
             let identity = Identity::of_finding(&finding);
-            let title = format!("{} of {}", finding.kind, identity.solvers.join(", "));
+            let mut title = format!("{} of {}", finding.kind, identity.solvers.join(", "));
+            let operators: Vec<String> = identity.operators.iter().map(|it| code(it)).collect();
+            title.extend(operators.first().map(|_| format!(" on {}", operators.join(", "))));
             return Some((identity, title));
         }
 
@@ -139,7 +149,9 @@ impl Identity {
             return false;
         }
 
-        if let Some(is_same) = compare(|it| &it.changed_function) {
+        // Load can move a loop's repeating caller, but not a message.
+        let by_message = compare(|it| &it.fault).filter(|_| self.kind != "growing");
+        if let Some(is_same) = compare(|it| &it.changed_function).or(by_message) {
             return is_same;
         }
         if compare(|it| &it.shape) == Some(true) || compare(|it| &it.cure) == Some(true) {
@@ -147,8 +159,10 @@ impl Identity {
         }
 
         let [ours, theirs] = [&self.operators, &other.operators];
+        let are_nested = ours.is_empty() == theirs.is_empty()
+            && (ours.is_subset(theirs) || theirs.is_subset(ours));
         compare(|it| &it.fault).unwrap_or_else(|| match compare(|it| &it.place) {
-            Some(is_there) => is_there && (ours.is_subset(theirs) || theirs.is_subset(ours)),
+            Some(is_there) => is_there && are_nested,
             None => !ours.is_empty() && ours == theirs,
         })
     }
@@ -193,6 +207,7 @@ mod tests {
         let at = "place = 'signal 11'; operators = ['str.at']";
         assert!(is_same(at, "place = 'signal 11'; operators = ['str.at', 'div']"));
         assert!(!is_same(at, "place = 'signal 11'; operators = ['div']"));
+        assert!(!is_same(at, "place = 'signal 11'"));
         assert!(!is_same(at, "place = 'signal 6'; operators = ['str.at']"));
     }
 

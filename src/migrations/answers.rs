@@ -44,12 +44,12 @@ pub(crate) fn complete_answers(store: &mut Store, root: &Path) -> Result<(), Rec
     Ok(())
 }
 
-/// Adds the findings of the hunt in `folder`. Their files stay as they are. An unfinished one is
-/// found again.
+/// Adds the findings of the hunt in `folder`. Their files stay as they are, so an unfinished one
+/// keeps its number too.
 pub(crate) fn add_findings(store: &mut Store, outcome: &Outcome, folder: &Path) {
     let mut note = |fact| drop(store.note_answer(AnswerFact::Found(fact)));
 
-    for (position, defect) in outcome.defects.iter().filter(|it| !it.unfinished).enumerate() {
+    for (position, defect) in outcome.defects.iter().enumerate() {
         let sight = |kind, place, seed| Sighting {
             kind,
             programs: programs(&defect.solvers),
@@ -62,7 +62,7 @@ pub(crate) fn add_findings(store: &mut Store, outcome: &Outcome, folder: &Path) 
         let kind = defect.found_as.unwrap_or(defect.kind);
         note(Fact::Reported(Box::new(Report {
             sighting: sight(kind, defect.number.clone(), defect.seed.clone()),
-            defect: with_shape(defect, folder),
+            defect: Defect { unfinished: false, ..with_shape(defect, folder) },
             files: BTreeMap::new(),
             details: Details::default(),
             progress: None,

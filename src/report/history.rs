@@ -96,7 +96,7 @@ fn list_sightings(night: &Run) -> Vec<Sighting<'_>> {
     let defects = defects.into_iter().map(|it| ("defect", it.folder));
 
     let solvers = [night.config.target.clone(), night.config.reference.clone()];
-    let findings = night.findings.iter().flatten().map(|it| &it.defect);
+    let findings = night.findings.iter().flatten();
     let findings = findings.filter(|it| it.accuses_one_of(&solvers) && !it.unfinished);
     let findings = findings.map(|it| ("finding", it.folder(&night.root.join(names::HUNT))));
 

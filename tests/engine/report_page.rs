@@ -443,13 +443,13 @@ fn a_defect_links_to_the_files_that_it_has_and_shows_its_releases() {
         "measure": "time", "solvers": ["z3@1", "z3@2", "z3@3"], "limit_seconds": 1.0, "rows": [row]
     });
     let json = serde_json::json!({ "versions": versions }).to_string();
-    for (name, text) in [("report.md", ""), ("flamegraph.svg", ""), ("report.json", &json)] {
+    for (name, text) in [("report.md", "# Cause"), ("flamegraph.svg", ""), ("report.json", &json)] {
         fs::write(root.join("triage/clusters/001").join(name), text).unwrap();
     }
     has(
         &page(),
         &[
-            "<a href=\"../triage/clusters/001/report.md\">report</a>",
+            "<summary>report</summary><h4>Cause</h4>",
             "<a href=\"../triage/clusters/001/flamegraph.svg\">flame graph</a>",
             ", z3@3. <b>Not affected:</b> z3@1.",
         ],

@@ -381,7 +381,8 @@ fn a_hunt_goes_on_where_an_earlier_one_stopped_and_what_it_found_stands() {
     let whole = read();
     assert_eq!(whole["defects"].as_array().map(Vec::len), Some(2), "{whole}");
     assert_eq!(whole["defects"][1]["like"], "001", "{whole}");
-    // As if the budget had ended it after the first.
+    // As if an earlier release, whose store had no findings, had ended after the first.
+    fs::remove_file(run.join("defects.jsonl")).expect("a store");
     let mut cut = whole.clone();
     let second = cut["defects"].as_array_mut().and_then(Vec::pop).expect("two defects");
     let name = second["seed"].as_str().expect("a name");

@@ -286,5 +286,5 @@ fn a_minimisation_gives_way_to_time_and_its_finding_is_kept() {
     );
     assert!(folder.path().join("out/findings/001/reduced.smt2").is_file());
     let note = hunt["defects"][0]["size_note"].as_str().unwrap_or_default();
-    assert!(note.contains("the hunt was stopped"), "{hunt}");
+    assert!(note.contains("was stopped"), "{hunt}");
 }

@@ -154,9 +154,13 @@ impl Explained {
         let law = self.template.as_ref().map(|it| it.markdown(target, reference));
         let growth = format!("## How it grows\n\n{}", law.as_deref().unwrap_or(NO_TEMPLATE));
 
-        let sections =
-            further.into_iter().flatten().chain([where_time_goes(&self.where_time_goes), growth]);
-        sections.fold(self.location.markdown(has_graph), |all, section| format!("{all}\n{section}"))
+        let mut sections = vec![self.location.markdown(has_graph)];
+        sections.extend(further.into_iter().flatten());
+        sections.push(where_time_goes(&self.where_time_goes));
+
+        // A law and its chain say more than the samples of one size.
+        sections.insert(if law.is_some() { 0 } else { sections.len() }, growth);
+        sections.join("\n")
     }
 
     fn write(&self, folder: &Path) -> anyhow::Result<()> {

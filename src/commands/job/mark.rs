@@ -13,6 +13,7 @@ use crate::defects::results::{PathKind, name_of, parts_at};
 use crate::report::history::History;
 use crate::report::study::Study;
 use msf_support::number::counted;
+use msf_support::storage::RunDirectory;
 
 #[derive(Clone, Debug, clap::Args)]
 #[command(group = clap::ArgGroup::new("decision").multiple(true).requires("path"), after_help = "\
@@ -92,7 +93,7 @@ impl Mark {
         decision.filed = self.filed.clone().or(decision.filed);
         decision.same_as = self.find_original(path, &cause, &decisions)?.or(decision.same_as);
 
-        decisions.replace(&cause, Some(decision.clone()).filter(|_| !self.undo))?;
+        decisions.replace(&cause, Some(&decision).filter(|_| !self.undo))?;
         let verb = if self.undo { "removed from" } else { "recorded in" };
         Ok(writeln!(output, "{}: {decision}\n{verb} {}", decision.title, file.display())?)
     }
@@ -129,6 +130,12 @@ fn find_defect(path: &Path, number: Option<&str>) -> anyhow::Result<PathBuf> {
     let found = match PathKind::of(path) {
         PathKind::Folder => {
             let study = Study::read(&[path.to_owned()])?;
+            ensure!(
+                !study.runs().any(|it| RunDirectory::is_in_use(&it.root)),
+                "the numbers of {} may change while a night is running: name the defect's folder",
+                path.display()
+            );
+
             let none = Decisions::default();
             let history = History::of(&study, &none);
             history.causes.iter().find(|it| it.number == number).map(|it| it.first().folder.clone())

@@ -136,6 +136,8 @@ impl Findings {
     }
 
     pub(crate) fn apply(&mut self, fact: Fact) {
+        let count = self.reports.len();
+        let is_report = matches!(fact, Fact::Reported(_));
         match fact {
             Fact::OfHelper(name, page) => drop(self.of_helpers.insert(name, page)),
             Fact::Reported(report) => self.add(*report),
@@ -147,6 +149,12 @@ impl Findings {
             }
         }
 
+        if is_report || self.reports.len() < count {
+            self.renumber();
+        }
+    }
+
+    fn renumber(&mut self) {
         let mut firsts = HashMap::new();
         for (Report { defect, .. }, number) in self.reports.iter_mut().zip(1..) {
             defect.number = format!("{number:03}");

@@ -107,10 +107,7 @@ impl<'a> Jury<'a> {
         if let Some(position) = repeated.filter(|&it| self.findings.is_repeated(it, found)) {
             return Ok(Some(Fact::Repeated(sighting, position)));
         }
-        match self.findings.find(&sighting) {
-            Some(earlier) if earlier.progress.is_some() => self.resume(earlier).map(Some),
-            _ => self.reduce_and_report(found, sighting).map(Some),
-        }
+        self.reduce_and_report(found, sighting).map(Some)
     }
 
     /// Goes on with a paused reduction.
@@ -121,7 +118,9 @@ impl<'a> Jury<'a> {
             Err(OracleError::Interrupted) => return Ok(unchanged(earlier.progress.clone())),
             Err(error) => return Err(error.into()),
             Ok(None) => {
-                let defect = Defect { unfinished: false, ..earlier.defect.clone() };
+                // Nobody has seen an unfinished one twice.
+                let once = earlier.defect.once || earlier.defect.unfinished;
+                let defect = Defect { unfinished: false, once, ..earlier.defect.clone() };
                 return Ok(Fact::Reported(Box::new(Report {
                     defect,
                     progress: None,

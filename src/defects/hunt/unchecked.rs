@@ -181,7 +181,7 @@ impl Unchecked {
     }
 }
 
-/// One lead for each checked suspect that has shown a finding.
+/// The leads of the checked suspects that have shown a finding.
 fn list_leads<'a>(outcome: &'a Outcome, checked: &'a [SuspectRow]) -> Vec<Lead<'a>> {
     let by_name: BTreeMap<String, &SuspectRow> = checked.iter().map(|it| (it.name(), it)).collect();
 
@@ -195,7 +195,13 @@ fn list_leads<'a>(outcome: &'a Outcome, checked: &'a [SuspectRow]) -> Vec<Lead<'
             continue;
         }
 
-        leads.extend(names.into_iter().filter_map(|name| by_name.get(name)).map(|suspect| Lead {
+        // Suspects with the same results give the same lead.
+        let mut results = BTreeSet::new();
+        let suspects = names.into_iter().filter_map(|name| by_name.get(name));
+        let suspects = suspects
+            .filter(|it| results.insert((it.suspicion, &it.target_result, &it.reference_result)));
+
+        leads.extend(suspects.map(|suspect| Lead {
             number: finding.like.as_ref().unwrap_or(&finding.number),
             suspect,
             operators: operators.clone(),

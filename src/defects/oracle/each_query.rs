@@ -10,6 +10,7 @@ use super::model::{asking_for_model, lists_optima, negate_under, without_own_opt
 use super::prover::{Prover, Question};
 use super::queries::{alone, to_query};
 use super::testimony::Testimony;
+use super::verification::are_independent;
 use super::worth::ModelVerdict;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_solvers::solver::answer::Answer;
@@ -137,21 +138,23 @@ impl AnswerCheck<'_> {
             *seconds += timed.cpu_seconds;
             match timed.answer {
                 Answer::Sat => return Ok(Vec::new()),
-                Answer::Unsat => checkers.push(other.name()),
+                Answer::Unsat => checkers.push(*other),
                 _ => {}
             }
         }
 
+        // A release of the holder may share its mistake, so that counts only against itself.
         let accuse = |wrong: &Testimony| {
+            let counts =
+                |it: &&&dyn Prover| are_independent(**it, *prover) || it.name() == wrong.solver;
             let proof = format!(
-                "{}'s model satisfies every assertion (checked by {})",
+                "{}'s model satisfies every assertion, as {} confirms",
                 holder.solver,
-                checkers.join(", ")
+                checkers.iter().find(counts)?.name()
             );
-            wrong_unsat(&wrong.solver, 0, "", &proof, holder)
+            Some(wrong_unsat(&wrong.solver, 0, "", &proof, holder))
         };
-        let wrong = said.iter().filter(|it| says(it, 0, "unsat") && !checkers.is_empty());
-        Ok(wrong.map(accuse).collect())
+        Ok(said.iter().filter(|it| says(it, 0, "unsat")).filter_map(accuse).collect())
     }
 }
 

@@ -9,7 +9,7 @@ use super::event::{Event, Stored};
 use super::state::Store;
 use super::steps::Hearing;
 use crate::defects::hunt::Tally;
-use crate::defects::hunt::findings::{Fact, Findings};
+use crate::defects::hunt::findings::{Fact, Findings, Sighting};
 use crate::defects::hunt::outcome::Outcome;
 use crate::defects::hunt::source::Case;
 use crate::defects::hunt::unchecked::{SuspectRow, Unchecked};
@@ -50,7 +50,7 @@ pub(crate) struct Suspect {
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Source {
     Search(SuspectRow),
-    /// A step on the triage's input of this name.
+    /// A step on an input of a triage.
     Step(Suspicion),
     Comparison,
 }
@@ -101,7 +101,7 @@ pub(crate) struct Answers {
     /// One step runs at a time, because each must know the findings of those before it.
     pub(super) is_running: bool,
     /// The findings whose reduction this process has continued.
-    pub(super) continued: BTreeSet<usize>,
+    pub(super) continued: Vec<Sighting>,
 }
 
 impl Answers {
@@ -145,10 +145,10 @@ impl Answers {
             _ if self.is_running => None,
             Hearing::Users => return self.suspects.iter().position(is_open),
             Hearing::Paused => {
-                let mut reports = self.findings.reports().iter().enumerate();
-                let paused =
-                    reports.find(|(at, it)| it.progress.is_some() && !self.continued.contains(at));
-                return paused.map(|(position, _)| position);
+                let mut reports = self.findings.reports().iter();
+                return reports.position(|it| {
+                    it.progress.is_some() && !self.continued.contains(&it.sighting)
+                });
             }
             Hearing::Urgent => {
                 queue().suspects.first().filter(|it| queue().urgent.contains(&it.id))
@@ -212,7 +212,12 @@ impl Store {
         }
 
         let (id, generation) = bred_as;
-        let row = SuspectRow { id, generation, suspicion, target_result, reference_result, class };
+        let mut row =
+            SuspectRow { id, generation, suspicion, target_result, reference_result, class };
+        // A step on a script may meet another one, which gets a number that no search reaches.
+        if self.answers.positions.contains_key(&row.name()) {
+            row.id = u32::MAX - self.answers.suspects.len() as u32;
+        }
         self.add_subject(row.name(), Source::Search(row), subject, is_generated);
     }
 
@@ -226,8 +231,9 @@ impl Store {
             _ if found.is_known() => {}
             Some((id, _)) => self.add_incident(incident, (*id, generation), found.is_generated),
             None => {
+                let name = name_incident(&found.name, incident.suspicion);
                 let source = Source::Step(incident.suspicion);
-                self.add_subject(found.name.clone(), source, incident.subject, found.is_generated);
+                self.add_subject(name, source, incident.subject, found.is_generated);
             }
         }
     }
@@ -241,6 +247,11 @@ impl Store {
             self.add_suspect(Suspect { grown, is_generated, ..suspect });
         }
     }
+}
+
+/// The name of the suspect that a step on this input of a triage has met.
+pub(super) fn name_incident(input: &str, suspicion: Suspicion) -> String {
+    format!("{input} ({suspicion})")
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use super::answers::{Source, Suspect};
+use super::answers::{Source, Suspect, name_incident};
 use super::candidates::Candidate;
 use super::entry::Entry;
 use super::event::{Dismissal, Fact, Form, Found, Origin, Reduced, Stored};
@@ -113,10 +113,13 @@ fn adopt_from(
         facts(entry).filter(holds).for_each(|fact| store.note(id, fact));
 
         // The steps that have met a crash or a contradiction are not made again.
-        let is_met = |it: &&Suspect| it.name == entry.found.name && it.source != Source::Comparison;
-        if let Some(suspect) = other.answers.suspects.iter().find(is_met) {
-            let name = store.entries[id].found.name.clone();
-            store.add_suspect(Suspect { name, ..suspect.clone() });
+        for suspect in &other.answers.suspects {
+            if let Source::Step(suspicion) = suspect.source
+                && suspect.name == name_incident(&entry.found.name, suspicion)
+            {
+                let name = name_incident(&store.entries[id].found.name, suspicion);
+                store.add_suspect(Suspect { name, ..suspect.clone() });
+            }
         }
     }
 }

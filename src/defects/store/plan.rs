@@ -127,7 +127,7 @@ impl Plan {
             Step::Confirm => confirms,
             Step::Locate => true,
             Step::Hear(_) => {
-                searched.hunts && generation.is_some() && has_share(store, *step, seconds)
+                searched.hunts && generation.is_some() && unused_share(store, *step, seconds) > 0.0
             }
             Step::Generalise => generalises,
             Step::Attribute | Step::Narrow | Step::Reduce(Occasion::New | Occasion::Promising) => {
@@ -158,8 +158,14 @@ impl Plan {
 
         // A run's first report waits least for the candidates without a probable cause.
         let most_attribution = if is_first { longest / 5.0 } else { longest };
+        let mut steps = order_steps(store, most_attribution);
+        steps.retain(is_allowed);
+
+        // Answers come first only when the other steps have kept them from their share.
+        let limit = store.setting().conditions.limit_seconds;
+        steps.sort_by_key(|&step| unused_share(store, step, seconds) <= limit);
         Plan {
-            steps: order_steps(store, most_attribution).into_iter().filter(is_allowed).collect(),
+            steps,
             left: f64::INFINITY,
             generation: generation.unwrap_or(u32::MAX),
             probable: ProbableMembers::Checked,
@@ -178,7 +184,7 @@ impl Plan {
             if examiner.diagnoses() { DIAGNOSIS_SECONDS } else { longest_reduction(store) };
         let mut steps = order_steps(store, attribution.min(left / 4.0));
         steps.retain(|step| goal.needs(*step) && left > 0.0);
-        steps.sort_by_key(|&step| !has_share(store, step, 0.0));
+        steps.sort_by_key(|&step| unused_share(store, step, 0.0) <= 0.0);
 
         // A confirmation that the budget will likely stop must not take the time of other steps.
         if left < store.setting().conditions.confirm_limit_seconds {
@@ -191,7 +197,7 @@ impl Plan {
     pub(crate) fn with_suspects(mut self, store: &Store, most_seconds: f64) -> Self {
         if store.answer_seconds() < most_seconds && self.left > 0.0 {
             let urgent = Step::Hear(Hearing::Urgent);
-            let place = if has_share(store, urgent, 0.0) { 0 } else { self.steps.len() };
+            let place = if unused_share(store, urgent, 0.0) > 0.0 { 0 } else { self.steps.len() };
 
             self.steps.insert(place, urgent);
             self.steps.extend([Hearing::Paused, Hearing::Spare].map(Step::Hear));
@@ -295,15 +301,15 @@ fn order_steps(store: &Store, most_attribution: f64) -> Vec<Step> {
     steps
 }
 
-/// Whether a step is within its share, after so many CPU seconds of search. Only those on answers
-/// have one.
-fn has_share(store: &Store, step: Step, searched: f64) -> bool {
+/// The CPU seconds that are left of a step's share, after so many of search. Only the steps on
+/// answers have one.
+fn unused_share(store: &Store, step: Step, searched: f64) -> f64 {
     let share = match step {
         Step::Hear(Hearing::Urgent) => URGENT_ANSWER_SHARE,
         Step::Hear(Hearing::Spare | Hearing::Paused) => ANSWER_SHARE,
-        _ => return true,
+        _ => return f64::INFINITY,
     };
-    store.answer_seconds() < share * searched.max(store.seconds())
+    share * searched.max(store.seconds()) - store.answer_seconds()
 }
 
 fn longest_reduction(store: &Store) -> f64 {

@@ -186,7 +186,7 @@ impl Store {
     ) -> Result<Option<String>, Error> {
         self.answers.is_running = false;
         if hearing == Hearing::Paused {
-            self.answers.continued.insert(outcome.id);
+            self.answers.continued.push(self.findings().reports()[outcome.id].sighting.clone());
         }
 
         let lines = outcome.yielded.answers.into_iter().filter_map(|fact| self.note_answer(fact));

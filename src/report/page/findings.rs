@@ -1,5 +1,7 @@
 //! Wrong answers, wrong models and crashes that runs met on the way, as their hunts judged them.
 
+use std::path::Path;
+
 use maud::{Markup, html};
 
 use super::defects::copyable;
@@ -8,31 +10,25 @@ use super::markdown::render_report;
 use super::smt;
 use super::table::{Cell, Table};
 use crate::defects::decisions::Decisions;
-use crate::defects::hunt::outcome::names::REPORT;
-use crate::defects::identity::Identity;
-use crate::report::study::{Finding, Run, Study};
+use crate::defects::hunt::outcome::{Defect, names::REPORT};
+use crate::defects::identity::{Identity, group_by_cause};
+use crate::report::study::{Run, Study};
 use msf_support::number::counted;
-use msf_support::storage::names::HUNT;
+use msf_support::storage::names::{HUNT, REDUCED};
 
 /// Findings that a page shows.
 const SHOWN: usize = 100;
 
-/// The wrong answers, wrong models and crashes, each once: several runs may have reduced one to the
-/// same script.
-pub(super) fn distinct_wrong(study: &Study) -> Vec<&crate::defects::hunt::outcome::Defect> {
-    let findings =
-        study.runs().flat_map(|run| run.findings.iter().flatten()).map(|finding| &finding.defect);
-    let wrong = findings.filter(|it| it.like.is_none() && it.kind.is_wrong());
-    // Format 1 has no shapes.
-    let mut seen = std::collections::BTreeSet::new();
-    wrong
-        .filter(|it| it.shape.is_empty() || seen.insert((it.kind, &it.solvers, &it.shape)))
-        .collect()
+/// The wrong answers, wrong models and crashes, each cause once.
+pub(super) fn distinct_wrong(study: &Study) -> Vec<&Defect> {
+    let findings = study.runs().flat_map(|run| run.findings.iter().flatten());
+    let wrong = findings.filter(|it| it.kind.is_wrong());
+    group_by_cause(wrong, |it| Identity::of_finding(it)).iter().map(|it| it[0]).collect()
 }
 
 /// What the hunts of all runs found; nothing if they found nothing.
 pub(super) fn render(study: &Study, decisions: &Decisions) -> Markup {
-    let found: Vec<(&Run, &Finding)> = study
+    let found: Vec<(&Run, &Defect)> = study
         .runs()
         .flat_map(|run| run.findings.iter().flatten().map(move |finding| (run, finding)))
         .collect();
@@ -42,18 +38,18 @@ pub(super) fn render(study: &Study, decisions: &Decisions) -> Markup {
 
     let distinct = distinct_wrong(study).len();
     let table = Table::of(found.iter().take(SHOWN))
-        .column("kind", |(_, it)| Cell::tight(it.defect.kind.name()))
-        .column("run", |(run, it)| Cell::tight(&format!("{} {}", run.name, it.defect.number)))
-        .column("like", |(_, it)| Cell::tight(it.defect.like.as_deref().unwrap_or_default()))
-        .column("solver at fault", |(_, it)| Cell::text(&it.defect.solvers.join(", ")))
+        .column("kind", |(_, it)| Cell::tight(it.kind.name()))
+        .column("run", |(run, it)| Cell::tight(&format!("{} {}", run.name, it.number)))
+        .column("like", |(_, it)| Cell::tight(it.like.as_deref().unwrap_or_default()))
+        .column("solver at fault", |(_, it)| Cell::text(&it.solvers.join(", ")))
         .column("why", |(_, it)| {
-            let decision = decisions.find(&Identity::of_finding(&it.defect));
+            let decision = decisions.find(&Identity::of_finding(it));
             let marked = html! { @if let Some(it) = decision { "; " (render_decision(it)) } };
-            Cell::html(html! { (it.defect.explain()) (marked) })
+            Cell::html(html! { (it.explain()) (marked) })
         })
-        .column("times", |(_, it)| Cell::count(it.defect.times))
-        .column("size [B]", |(_, it)| Cell::count(it.defect.bytes as u64))
-        .below(|(run, it)| render_report(&it.defect.folder(&run.root.join(HUNT)).join(REPORT)));
+        .column("times", |(_, it)| Cell::count(it.times))
+        .column("size [B]", |(_, it)| Cell::count(it.bytes as u64))
+        .below(|(run, it)| render_below(it, &it.folder(&run.root.join(HUNT))));
 
     html! {
         details.fold {
@@ -74,6 +70,18 @@ pub(super) fn render(study: &Study, decisions: &Decisions) -> Markup {
             @if found.len() > SHOWN { p { "The first " (SHOWN) " are shown." } }
             (table)
         }
+    }
+}
+
+fn render_below(finding: &Defect, folder: &Path) -> Markup {
+    let script = std::fs::read_to_string(folder.join(REDUCED)).ok();
+    html! {
+        details {
+            summary { "script and evidence" }
+            (render_file(script.as_deref()))
+            @if !finding.evidence.is_empty() { (copyable("shell", finding.evidence.join("\n"))) }
+        }
+        (render_report(&folder.join(REPORT)))
     }
 }
 

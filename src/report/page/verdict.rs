@@ -126,7 +126,10 @@ fn sentence(study: &Study, confirmed: usize) -> String {
     };
     let wrong = super::findings::distinct_wrong(study);
     let whose = Vec::from_iter(
-        wrong.iter().flat_map(|it| it.solvers.iter().cloned()).collect::<BTreeSet<_>>(),
+        wrong
+            .iter()
+            .flat_map(|it| it.solvers.iter().map(|it| study.short(it)))
+            .collect::<BTreeSet<_>>(),
     )
     .join(", ");
     let wrong = match wrong.len() {

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use super::evaluations::{Evaluations, Sums, is_sampled};
-use super::script_in;
 use super::triaged::Triaged;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::reports::CauseReport;
@@ -55,7 +54,7 @@ pub(crate) struct Run {
     /// All suspicions of performance defects, with all that is recorded of them.
     pub defects: Vec<RecordedDefect>,
     /// Wrong answers, wrong models and crashes that its hunt found; none if it has not hunted.
-    pub findings: Option<Vec<Finding>>,
+    pub findings: Option<Vec<Defect>>,
     /// What its triage came to; none if it has not been triaged.
     pub triaged: Option<Triaged>,
     /// When it came upon its distinct defects, of an experiment's run whose triage is over.
@@ -81,15 +80,6 @@ pub(crate) struct Run {
     pub(in crate::report) clusters: PathBuf,
     /// By the number of the defect.
     pub(in crate::report) causes: std::collections::BTreeMap<usize, CauseReport>,
-}
-
-/// A finding of a run's hunt.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Finding {
-    /// What is said of it.
-    pub defect: Defect,
-    /// Its smallest script; none if its folder does not have it any more.
-    pub script: Option<String>,
 }
 
 /// A member of a run's result set, with its times at the highest limit at which they were measured.
@@ -178,7 +168,8 @@ impl Run {
             members: if is_over { of_the_end } else { of_checkpoint }?,
             result_set: result_set(root)?,
             defects,
-            findings: findings(&root.join(names::HUNT))?,
+            findings: read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))?
+                .map(|it| it.defects),
             triaged,
             discovery: root
                 .join(names::TRIAGED)
@@ -314,17 +305,6 @@ impl From<&ResultRow> for Member {
 }
 
 /// What the hunt in `folder` found; none if there was no hunt.
-fn findings(folder: &Path) -> Result<Option<Vec<Finding>>, ReportError> {
-    let Some(outcome) = read_json::<Outcome>(&folder.join(hunt_names::HUNT))? else {
-        return Ok(None);
-    };
-    let read = |defect: Defect| {
-        let script = script_in(&defect.folder(folder), hunt_names::REDUCED);
-        Finding { defect, script }
-    };
-    Ok(Some(outcome.defects.into_iter().map(read).collect()))
-}
-
 /// Whether two results contradict each other.
 pub(crate) fn disagree(one: &str, other: &str) -> bool {
     is_solved_as_recorded(one) && is_solved_as_recorded(other) && one != other

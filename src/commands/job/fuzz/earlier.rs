@@ -181,7 +181,7 @@ impl Earlier {
         self.folders.extend(defects.map(|(number, folder)| (name("defect", &number), folder)));
 
         for finding in read_outcome(run)?.defects {
-            let is_settled = !finding.once && !is_unreduced(&finding) && finding.like.is_none();
+            let is_settled = !finding.once && !is_unreduced(&finding);
             if is_settled && finding.accuses_one_of(&[target.to_owned()]) {
                 let folder = finding.folder(&run.join(names::HUNT));
                 self.folders.insert(name("finding", &finding.number), folder);

@@ -44,7 +44,7 @@ pub(super) fn note_findings(
     listed: &[reports::Finding],
     solvers: Pair<&str>,
 ) {
-    for row in &mut compared.queries {
+    for row in compared.queries.iter_mut().filter(|it| it.outcome.is_for_hunt()) {
         note_proof(row, outcome, solvers);
 
         let own =
