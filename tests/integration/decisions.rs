@@ -32,7 +32,9 @@ fn read_history(folder: &Folder) -> Vec<String> {
         let cells: Vec<&str> = cells.collect();
         [cells[0], cells[2], cells[3]].join(" ")
     };
-    table.expect("a history").split("<tbody").skip(1).map(describe).collect()
+    // The reports in its rows have tables too.
+    let rows = table.expect("a history").split("<tbody").skip(1).map(describe);
+    rows.filter(|it| it.starts_with("00")).collect()
 }
 
 #[test]

@@ -141,7 +141,7 @@ fn an_explanation_has_the_template_and_its_loop() {
 }
 
 #[test]
-fn an_issue_names_the_pass_that_repeats_the_work_and_its_option() {
+fn an_issue_names_the_pass_that_repeats_the_work_and_a_quick_twin() {
     // cvc5 drops the cache of its substitutions after each equation.
     let mut script = "(set-logic QF_UF)(declare-sort U 0)(declare-fun f (U) U)\
                       (declare-const x0 U)"
@@ -158,7 +158,7 @@ fn an_issue_names_the_pass_that_repeats_the_work_and_its_option() {
     has(chain["repeater"].as_str().unwrap_or_default(), &["NonClausalSimp::applyInternal"]);
 
     let issue = folder.read("out/clusters/001/issue.md");
-    has(&issue, &["| cost of one call |", "is quick with `--simplification=none`"]);
+    has(&issue, &["| cost of one call |", "the target is quick "]);
 }
 
 #[test]

@@ -92,6 +92,7 @@ fn no_subcommand_writes_a_marked_word_for_others() {
     let others = [
         format!("triage {file} {pair} --budget 1s --out zqx/stopped"),
         format!("fuzz --seeds zqx/zqx-seeds {pair} {search} --no-triage --out zqx/run"),
+        "mark zqx/compared/triage 1 --wont-fix meant --decisions zqx/marks.toml".to_owned(),
         "status zqx/run".to_owned(),
         "report zqx/run --out zqx/report".to_owned(),
         format!("explain {file} {pair} --budget 3s --out zqx/explained"),

@@ -181,7 +181,8 @@ fn what_came_after_the_search_counts_to_the_budget_of_a_run_that_is_resumed() {
     // This leaves nothing of the budget.
     before["afterwards_seconds"] = 3640.into();
     fs::write(&path, before.to_string()).expect("a summary");
-    // As if nobody had been asked about one of the suspects yet.
+    // As if an earlier release, whose store had no answers, had left one suspect unasked.
+    fs::remove_file(folder.path().join("run/defects.jsonl")).expect("a store");
     let hunt = folder.path().join("run/hunt/hunt.json");
     let mut judged: serde_json::Value =
         serde_json::from_str(&fs::read_to_string(&hunt).expect("a hunt")).expect("JSON");

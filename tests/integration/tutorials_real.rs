@@ -33,6 +33,6 @@ fn a_solver_developer_goes_from_a_build_to_an_issue_and_a_nightly_job() {
     let small = "--seeds a.smt2 --pop 1 --generations 0 --limit 1s --confirm-limit 1s";
     follow("own-build.md", &folder, &[INSTALL, ("--budget 2m", small), ("--budget 1m", small)]);
     let releases = "<b>Affected:</b> build/z3@5.5.0.";
-    has(&folder.read("nights/1/report/report.html"), &["../defects/001/report.md", releases]);
+    has(&folder.read("nights/1/report/report.html"), &["<summary>report</summary>", releases]);
     assert!(folder.path("new-tests").read_dir().expect("tests").count() >= 2);
 }

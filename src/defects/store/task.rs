@@ -190,7 +190,8 @@ impl Store {
         }
 
         let lines = outcome.yielded.answers.into_iter().filter_map(|fact| self.note_answer(fact));
-        let news = lines.last().map(|line| format!("wrong result {line}"));
+        let news =
+            lines.map(|line| format!("wrong result {line}")).reduce(|all, it| all + "\n" + &it);
         self.save()?;
 
         match outcome.result {
