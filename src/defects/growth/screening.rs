@@ -27,6 +27,10 @@ const SLOW_RATIO: f64 = 4.0;
 const SUDDEN: f64 = 1.5;
 /// A reference that takes longer leaves no room for a confirmation.
 const LONGEST_REFERENCE: f64 = 0.15;
+/// A confirmation needs up to so many times the slow size, which the reference must answer in so many
+/// seconds.
+const ROOM: u32 = 4;
+const ROOM_LIMIT: f64 = 0.5;
 /// The size doubles while the ratio of the times rises by this factor.
 const LEAST_RISE: f64 = 1.25;
 /// A recursion of this depth overflows a stack of 8 MB if each level takes 256 bytes.
@@ -125,8 +129,19 @@ impl Climb<'_> {
 
         let last = self.follow(noticeable, first.target.seconds)?;
         let difference = libm::log2(last.ratio() / first.ratio());
-        let slow = if last.target.ran_out { Some(self.name_function(last)?) } else { None };
-        Ok(Screening { difference, slow, ..Screening::default() })
+        if !last.target.ran_out {
+            return Ok(Screening { difference, ..Screening::default() });
+        } else if !(self.is_patient() || self.has_room(last.size)?) {
+            return Ok(Screening::default());
+        }
+        Ok(Screening { difference, slow: Some(self.name_function(last)?), ..Screening::default() })
+    }
+
+    /// Whether the reference stays quick beyond this size. If both solvers grow, a reduction is dear
+    /// and mostly ends at a constant factor.
+    fn has_room(&self, size: u32) -> Result<bool> {
+        let factor = if self.count_bytes(ROOM / 2 * size).is_some() { ROOM } else { ROOM / 2 };
+        Ok(self.timer.time(Role::Reference, self.at(factor * size), ROOM_LIMIT)?.solved)
     }
 
     /// Most sizes get no run of the reference. One at which the target changes its answer does, so

@@ -265,6 +265,17 @@ fn screening_follows_a_target_only_while_it_falls_behind() {
 }
 
 #[test]
+fn screening_passes_over_a_template_on_which_the_reference_is_soon_slow_too() {
+    let is_slow = |reference| {
+        let timer = Formulas([|n| 1e-8 * n.powi(3), reference]);
+        screen(&template(), Patience::WhileFallingBehind, &timer).expect("no error").slow.is_some()
+    };
+
+    assert!(is_slow(linear));
+    assert!(!is_slow(|n| 0.4 * quadratic(n)));
+}
+
+#[test]
 fn patience_finds_growth_with_a_small_constant() {
     let timer = Formulas([|n| linear(n) + 1e-13 * n.powi(3), linear]);
     let is_slow =
