@@ -2,6 +2,7 @@
 # Checks for all that building and `mulstringfuzz setup` need of the machine. As root on Debian or Ubuntu it installs what is
 # missing; otherwise it prints the one command that does, and ends with exit code 3.
 #   --tests   also what the tests need: a browser to show reports, Slurm to run an experiment, CMake
+#   --long    also what the long tests need: TeX, and tools that read a PDF
 #   --lints   also what scripts/checks/check.sh needs
 set -euo pipefail
 
@@ -45,8 +46,12 @@ for option in "$@"; do
         need cmake cmake
         need git git
         ;;
+    --long)
+        kpsewhich booktabs.sty >/dev/null 2>&1 || missing+=(texlive-latex-recommended)
+        need pdftohtml poppler-utils
+        ;;
     --lints) need shellcheck shellcheck && need git git ;;
-    *) echo "requirements.sh: the options are --tests and --lints, not $option" >&2 && exit 2 ;;
+    *) echo "requirements.sh: the options are --tests, --long and --lints, not $option" >&2 && exit 2 ;;
     esac
 done
 

@@ -103,6 +103,7 @@ if [ "$tier" = usual ] && [ $# = 0 ]; then
     run_examples
     scripts/checks/fuzz.sh --ci
 else
+    scripts/requirements.sh --long
     run_tests default --run-ignored all "$@"
 fi
 [ -z "${skipped:-}" ] || echo "$skipped" >&2

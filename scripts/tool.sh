@@ -37,7 +37,7 @@ cargo-mutants) version=27.1.0 ;;
 ruff) version=0.17.8 ;;
 actionlint) version=1.7.12 ;;
 mypy) version=2.5.0 ;;
-maturin) version=1.16.0 ;;
+maturin) version=1.17.3 ;;
 g++-1[345]) version=${name#g++-} program=$(uname -m)-conda-linux-gnu-g++ ;;
 mulstringfuzz-?*) version=${name#mulstringfuzz-} program=mulstringfuzz name=mulstringfuzz ;;
 *) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2 ;;

@@ -18,5 +18,5 @@ jobs:
         with:
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
-      - run: sudo scripts/requirements.sh --tests
+      - run: sudo scripts/requirements.sh --tests --long
       - run: scripts/checks/long-checks.sh

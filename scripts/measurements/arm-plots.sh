@@ -12,13 +12,11 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
 while read -r folder arms names; do
-    runs=()
     for arm in ${arms//,/ }; do
         # An experiment that was run with --arms may lack one.
         [ -d "$experiment/runs/$arm" ] || continue 2
-        runs+=("$experiment/runs/$arm"/[0-9][0-9][0-9])
     done
-    "$program" report "${runs[@]}" --out "$scratch/$folder" </dev/null >/dev/null
+    "$program" report "$experiment" --arms "$arms" --out "$scratch/$folder" </dev/null >/dev/null
     mkdir -p "$plots/$folder"
     for name in ${names//,/ }; do
         cp "$scratch/$folder/plots/$name".* "$plots/$folder/"

@@ -1,5 +1,7 @@
 //! One of the things that an experiment compares, and what the paper says of it.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::hunts::HuntSettings;
@@ -70,6 +72,9 @@ pub(crate) struct Arm {
     pub(crate) name: String,
     /// How tables call it; its name if absent.
     pub(crate) label: Option<String>,
+    /// Of an arm of a grid: its value of each swept setting.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) swept: BTreeMap<String, String>,
     /// What the paper found.
     pub(crate) paper: Option<PaperRow>,
     /// What distinguishes it among searches: keys of a run's `config.toml`.

@@ -27,6 +27,8 @@ pub(crate) enum Compute {
     Fronts,
     /// How many distinct defects were there when, and when the k-th (needs `triage`).
     Discovery,
+    /// How many defects the runs confirmed in each third of their time (needs `like-fuzz`).
+    Thirds,
     /// Of hunts: scripts and time until a defect is found, by STORM's bounds (its Figs. 4 and 5).
     Iterations,
     /// Of hunts: how small each way of minimising makes scripts (STORM's Table 4).
@@ -67,6 +69,7 @@ impl Compute {
             Compute::Solved => "solved",
             Compute::Fronts => "fronts",
             Compute::Discovery => "discovery",
+            Compute::Thirds => "thirds",
             Compute::Iterations => "iterations",
             Compute::Sizes => "sizes",
             Compute::Deltas => "deltas",

@@ -9,12 +9,12 @@ use serde::de::IgnoredAny;
 
 use super::ExperimentError;
 use crate::defects::reports::Member;
-use crate::fuzzing::record::format::EvaluationRow;
-use crate::fuzzing::record::{Lesson, read_defects, read_lessons};
+use crate::fuzzing::record::format::{ConfirmedRow, EvaluationRow};
+use crate::fuzzing::record::{Lesson, read_defects, read_lessons, read_summary};
 use msf_support::storage::{names, read_json, read_rows};
 
 /// When the confirmed defects of one run were found, in CPU seconds that the search was charged
-/// with.
+/// with, unless said otherwise.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Discovery {
     /// When the first script of each was evaluated, in order.
@@ -39,6 +39,25 @@ struct Defect {
 }
 
 impl Discovery {
+    /// When a run confirmed its defects, in elapsed seconds; `None` if it has not recorded that.
+    pub(crate) fn of_run(root: &Path) -> Result<Option<Self>, ExperimentError> {
+        let rows: Vec<ConfirmedRow> = read_rows(&root.join(names::CONFIRMED))?;
+        let end = read_summary(root)?.map_or(0.0, |summary| summary.wall_seconds);
+        Ok((!rows.is_empty()).then(|| Self::of_counts(&rows, end)))
+    }
+
+    /// A defect that later joins another one never counts.
+    fn of_counts(rows: &[ConfirmedRow], end: f64) -> Self {
+        let mut found = Vec::new();
+        let mut moment = 0.0;
+        for row in rows {
+            // A run that was killed goes on from the time of its checkpoint.
+            moment = row.elapsed_seconds.max(moment);
+            found.resize(row.defects, moment);
+        }
+        Discovery { found, end: end.max(moment) }
+    }
+
     /// Of the defects that a run has confirmed itself. Each counts from the first script that
     /// was reduced and confirmed.
     pub(crate) fn of_store(root: &Path) -> Result<Self, ExperimentError> {
@@ -148,6 +167,13 @@ mod tests {
         let found = Discovery::of(vec![vec![3, 2], vec![1], vec![99]], &moments, 40.0);
         assert_eq!(found, Discovery { found: vec![10.0, 20.0, 40.0], end: 40.0 });
         assert_eq!([9.9, 10.0, 25.0, 40.0].map(|seconds| found.by(seconds)), [0, 1, 2, 3]);
+    }
+
+    #[test]
+    fn a_defect_that_joins_another_never_counts() {
+        let rows = [(0.0, 0), (5.0, 1), (7.0, 2), (8.0, 1), (9.0, 3)]
+            .map(|(elapsed_seconds, defects)| ConfirmedRow { elapsed_seconds, defects });
+        assert_eq!(Discovery::of_counts(&rows, 100.0), run(&[5.0, 9.0, 9.0]));
     }
 
     #[test]

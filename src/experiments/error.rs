@@ -33,6 +33,10 @@ pub(crate) enum ExperimentError {
         /// What is wrong with it.
         reason: String,
     },
+    #[error("there is no column `{name}`; choose from: {columns}")]
+    NoColumn { name: String, columns: String },
+    #[error("--columns and --spread are for the table `results`, which this experiment lacks")]
+    NoResults,
     /// The spec has no such scale.
     #[error("the experiment has no scale `{scale}`; it has {scales}: choose one with --scale")]
     NoScale {

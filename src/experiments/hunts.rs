@@ -187,34 +187,6 @@ impl HuntSettings {
     }
 }
 
-/// Bounds of STORM, every pair of them an arm: `depth-4-assertions-16`.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub(crate) struct Grid {
-    /// Bounds of the depth.
-    pub depth: Vec<u32>,
-    /// Bounds of the assertions.
-    pub assertions: Vec<u32>,
-}
-
-impl Grid {
-    /// Its arms.
-    pub(super) fn arms(&self) -> impl Iterator<Item = Arm> {
-        let pairs = self
-            .depth
-            .iter()
-            .flat_map(|depth| self.assertions.iter().map(move |assertions| (depth, assertions)));
-        pairs.map(|(&depth, &assertions)| Arm {
-            hunt: HuntSettings {
-                depth: Some(depth),
-                assertions: Some(assertions),
-                ..HuntSettings::default()
-            },
-            ..Arm::named(format!("depth-{depth}-assertions-{assertions}"))
-        })
-    }
-}
-
 /// What an experiment of hunts has besides its arms.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Hunts {

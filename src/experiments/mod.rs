@@ -13,6 +13,7 @@ mod discovery;
 mod error;
 mod folder;
 mod fuzz_process;
+pub(crate) mod grid;
 pub(crate) mod hunts;
 mod kind;
 pub(crate) mod local;

@@ -37,6 +37,8 @@ pub(crate) struct PlanFile {
     pub(crate) triage: TriageSettings,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) check_suspects: bool,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) like_fuzz: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) census: Option<CensusSettings>,
     #[serde(default, skip_serializing_if = "is_default")]
@@ -85,6 +87,7 @@ impl PlanFile {
                 measure_limit: self.measure_limit.unwrap_or_default(),
                 triage: self.triage,
                 check_suspects: self.check_suspects,
+                like_fuzz: self.like_fuzz,
                 census: self.census.clone(),
                 settings: self.settings.clone(),
             })

@@ -37,21 +37,30 @@ pub(crate) struct Searches {
     pub(crate) triage: TriageSettings,
     /// Whether each search checks its suspect answers.
     pub(crate) check_suspects: bool,
+    /// Whether each is a whole run of `fuzz`.
+    pub(crate) like_fuzz: bool,
     pub(crate) census: Option<CensusSettings>,
     /// What all runs have in common.
     pub(crate) settings: RunOptions,
 }
 
 impl Searches {
-    /// What a run of an arm is told. Candidates are not confirmed during the run: the CPU time is
-    /// for the search, and every member of the result set is measured afterwards.
+    /// What a run of an arm is told. Unless it is like `fuzz`, it confirms no candidates: the CPU
+    /// time is for the search, and every member of the result set is measured afterwards.
     pub(crate) fn options(&self, arm: &Arm, seed: u64) -> RunOptions {
         let fixed = RunOptions {
             seed: Some(seed),
-            confirm: ConfirmSettings { enabled: Some(false), ..ConfirmSettings::default() },
+            confirm: ConfirmSettings {
+                enabled: Some(self.like_fuzz),
+                ..ConfirmSettings::default()
+            },
             ..RunOptions::default()
         };
         let options = fixed.or(arm.settings.clone()).or(self.settings.clone());
+        if self.like_fuzz {
+            return options.with_defaults();
+        }
+
         // Arms are measured alike, so only a variant that needs screening gets it unasked.
         let needs_screening = options.variant.is_some_and(Variant::needs_screening);
         RunOptions { screens: options.screens.or(Some(needs_screening)), ..options }
@@ -84,6 +93,7 @@ impl ExperimentKind for Searches {
         file.measure_limit = Some(self.measure_limit);
         file.triage = self.triage;
         file.check_suspects = self.check_suspects;
+        file.like_fuzz = self.like_fuzz;
         file.census.clone_from(&self.census);
         file.settings = self.settings.clone();
     }

@@ -15,7 +15,8 @@ use super::arm::Arm;
 use super::census::CensusSettings;
 use super::compute::Compute;
 use super::coverages::CoverageSettings;
-use super::hunts::{Defect, Grid, HuntSettings};
+use super::grid::Grid;
+use super::hunts::{Defect, HuntSettings};
 use super::plan_file::PlanFile;
 use super::triage::TriageSettings;
 use crate::fuzzing::config::RunOptions;
@@ -76,13 +77,16 @@ pub(crate) struct Spec {
     /// Of searches: whether each search checks its suspect answers, as `fuzz` does.
     #[serde(default)]
     pub(crate) check_suspects: bool,
+    /// Of searches: whether each is a whole run of `fuzz`, with its defaults and its examination.
+    #[serde(default)]
+    pub(crate) like_fuzz: bool,
     /// Of searches: the census after each search, if there is one.
     pub(crate) census: Option<CensusSettings>,
     /// What all hunts have in common.
     pub(crate) hunt: Option<HuntSettings>,
     /// What is run to measure coverage.
     pub(crate) coverage: Option<CoverageSettings>,
-    /// Arms of hunts, by STORM's bounds.
+    /// Further arms, which come first in `arm` once the file is read.
     pub(crate) grid: Option<Grid>,
     /// What hunts hunt for.
     #[serde(default)]
@@ -106,7 +110,10 @@ impl Spec {
 
     pub(super) fn of(document: Document<'_>) -> Result<Self, ExperimentError> {
         let path = document.path;
+        let refuse = |reason| ExperimentError::Spec { path: path.to_owned(), reason };
         let mut spec: Spec = document.into_keys()?;
+        spec.add_grid().map_err(refuse)?;
+
         // Absolute: a run's directory is elsewhere, and so may be the process that goes on with it.
         let path_here = absolute(path);
         let folder = path_here.parent().unwrap_or(Path::new(""));
@@ -124,13 +131,21 @@ impl Spec {
             .chain(arm.iter_mut().map(|arm| &mut arm.settings));
         all.chain([settings]).for_each(|settings| settings.relative_to(folder));
         spec.defect.iter_mut().for_each(|defect| defect.relative_to(folder));
-        spec.check().map_err(|reason| ExperimentError::Spec { path: path.to_owned(), reason })?;
+        spec.check().map_err(refuse)?;
         Ok(spec)
     }
 
-    /// The arms: those of the grid, then the others.
-    fn arms(&self) -> Vec<Arm> {
-        self.grid.iter().flat_map(Grid::arms).chain(self.arm.iter().cloned()).collect()
+    fn add_grid(&mut self) -> Result<(), String> {
+        let Some(grid) = &self.grid else { return Ok(()) };
+        if self.coverage.is_some() {
+            return Err("[grid] is for searches and hunts, and it has [coverage]".into());
+        }
+
+        self.arm.splice(0..0, grid.arms(self.hunt.is_some())?);
+        if self.hunt.is_none() {
+            self.baseline.get_or_insert_with(|| self.arm[0].name.clone());
+        }
+        Ok(())
     }
 
     /// The keys of the plan at a scale.
@@ -150,6 +165,7 @@ impl Spec {
             measure_limit: scale.measure_limit,
             triage: scale.triage.or(self.triage),
             check_suspects: self.check_suspects,
+            like_fuzz: self.like_fuzz,
             census: self.census.clone(),
             settings: scale.settings.clone().or(self.settings.clone()),
             hunt: self.hunt.clone().map(|hunt| scale.hunt.clone().or(hunt)),
@@ -157,7 +173,7 @@ impl Spec {
             planted: None,
             reported: None,
             defect: self.defect.clone(),
-            arm: self.arms(),
+            arm: self.arm.clone(),
         }
     }
 }

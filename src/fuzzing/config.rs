@@ -295,7 +295,7 @@ impl RunConfig {
 
     /// Whether it searches templates beside its scripts.
     pub(crate) fn searches_templates(&self) -> bool {
-        self.variant == Variant::Work && self.confirm.enabled
+        matches!(self.variant, Variant::Work | Variant::Fresh) && self.confirm.enabled
     }
 
     pub(crate) fn searches_only_templates(&self) -> bool {

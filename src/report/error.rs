@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::figure::png::PngError;
+use super::figure::export::ExportError;
 use crate::experiments::ExperimentError;
 use crate::fuzzing::config::ConfigError;
 use msf_support::storage::RecordError;
@@ -50,7 +50,13 @@ pub(crate) enum ReportError {
     Experiment(#[from] ExperimentError),
     /// A picture cannot be made.
     #[error(transparent)]
-    Png(#[from] PngError),
+    Export(#[from] ExportError),
+    #[error("there is no arm `{name}` with a run; choose from: {arms}")]
+    NoArm { name: String, arms: String },
+    #[error(
+        "{path} was not written by `report`, and stays as it is: move it, or give another --out"
+    )]
+    Foreign { path: PathBuf },
     /// A folder or file cannot be read.
     #[error("cannot read {path}: {source}")]
     Read {

@@ -2,6 +2,7 @@
 
 mod causes;
 mod defects;
+mod document;
 mod error;
 mod escape;
 pub(crate) mod history;
@@ -23,8 +24,10 @@ use crate::defects::compare::Compared;
 use crate::defects::decisions::Decisions;
 use crate::defects::matrix::Matrix;
 use crate::defects::reports::growth::GrowthReport;
+use crate::experiments::tables::Choice;
 use figure::Figure;
-use figure::png;
+use figure::export::Picture;
+use figure::size::Size;
 use figure::svg::{self, Styles};
 use msf_support::storage::{RecordError, RunDirectory, write_atomically};
 use plots::Plots;
@@ -35,12 +38,14 @@ use study::Study;
 pub(crate) struct Written {
     /// The page.
     pub page: PathBuf,
+    /// The LaTeX document, if the report is about an experiment.
+    pub document: Option<PathBuf>,
     /// The folder of the plots.
     pub plots: PathBuf,
     /// Names of the plots that were drawn.
-    pub drawn: Vec<&'static str>,
+    pub drawn: Vec<String>,
     /// Names of the plots for which there are no data, with the reason.
-    pub missing: Vec<(&'static str, String)>,
+    pub missing: Vec<(String, String)>,
     /// Arms that are compared.
     pub arms: usize,
     /// Runs that the report is about.
@@ -57,6 +62,10 @@ pub(crate) struct View<'a> {
     pub(crate) decisions: &'a Decisions,
     /// Whether it loads itself again while a search is running.
     pub(crate) reloads: bool,
+    /// The arms that it shows; all if there is none.
+    pub(crate) arms: &'a [String],
+    pub(crate) size: Size,
+    pub(crate) tables: &'a Choice,
 }
 
 /// Reports on run directories and experiments: writes `report.html` and `plots/` in `out`, over
@@ -66,36 +75,39 @@ pub(crate) fn write(
     out: &Path,
     view: View<'_>,
 ) -> Result<Written, ReportError> {
-    let study = Study::read(folders)?;
+    let study = Study::read(folders, view.arms)?;
     let is_running = study
         .runs()
         .map(|it| &it.root)
         .chain(&study.not_begun)
         .any(|it| RunDirectory::is_in_use(it));
     let view = View { reloads: view.reloads && is_running, ..view };
-    let plots = Plots::of(&study);
+    let plots = Plots::of(&study, view.size.width());
+    let tables = study.make_tables(view.tables)?;
 
     // The page comes first, because it shows whose the plots are.
     let page = out.join(PAGE);
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
-    write_atomically(&page, page::html(&study, &plots, out, view)?.as_bytes())?;
+    write_atomically(&page, page::html(&study, &plots, &tables, out, view)?.as_bytes())?;
 
     let folder = out.join(PLOTS);
     std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
     let all: Vec<&Figure> = plots.all().collect();
-    all.par_iter().try_for_each(|figure| write_figure(figure, &folder))?;
+    all.par_iter().try_for_each(|figure| write_figure(figure, &folder, view.size))?;
     write_atomically(&folder.join("defects.csv"), &defects::data(&study).csv())?;
+    let document = document::write(&study, &tables, &all, view.size, out)?;
 
     let missing = |figure: &&Figure| {
-        figure.drawing.as_ref().err().map(|reason| (figure.name, reason.clone()))
+        figure.drawing.as_ref().err().map(|reason| (figure.name.clone(), reason.clone()))
     };
     Ok(Written {
         page,
+        document,
         plots: folder,
         drawn: all
             .iter()
             .filter(|figure| figure.drawing.is_ok())
-            .map(|figure| figure.name)
+            .map(|figure| figure.name.clone())
             .collect(),
         missing: all.iter().filter_map(missing).collect(),
         arms: study.arms.len(),
@@ -106,11 +118,11 @@ pub(crate) fn write(
 }
 
 /// Writes the heat map of a matrix in `out`, which is made if it does not exist, and how many
-/// defects each solver has: `matrix` and `releases`, each as `.svg`, `.png` and `.csv`.
+/// defects each solver has: `matrix` and `releases`, each as `.svg`, `.png`, `.pdf` and `.csv`.
 pub(crate) fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportError> {
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
-    write_figure(&plots::heat_map::heat_map(matrix), out)?;
-    write_figure(&plots::releases::figure(matrix), out)
+    write_figure(&plots::heat_map::heat_map(matrix), out, Size::default())?;
+    write_figure(&plots::releases::figure(matrix), out, Size::default())
 }
 
 pub(crate) const PAGE: &str = "report.html";
@@ -125,7 +137,7 @@ pub(crate) fn write_comparison(compared: &Compared, out: &Path) -> Result<(), Re
     std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
 
     let figures = plots::compared::figures(compared);
-    figures.iter().try_for_each(|figure| write_figure(figure, &folder))?;
+    figures.iter().try_for_each(|figure| write_figure(figure, &folder, Size::default()))?;
     let page = page::compared::html(compared, &figures, out);
     Ok(write_atomically(&out.join(COMPARISON_PAGE), page.as_bytes())?)
 }
@@ -141,19 +153,19 @@ pub(crate) fn write_growth(
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
     write_atomically(&out.join("growth.csv"), &figure.data.csv())?;
     if let Ok(drawing) = &figure.drawing {
-        let svg = svg::write(drawing, figure.name, figure.title, &figure.caption, Styles::Own);
+        let svg = svg::write(drawing, &figure.name, &figure.title, &figure.caption, Styles::Own);
         write_atomically(&out.join("growth.svg"), svg.as_bytes())?;
     }
     Ok(())
 }
 
-/// A plot as SVG and PNG, with what was plotted as CSV. A plot that cannot be drawn leaves no
+/// A plot as SVG, PNG and PDF, with what was plotted as CSV. A plot that cannot be drawn leaves no
 /// drawing of an earlier report behind.
-fn write_figure(figure: &Figure, folder: &Path) -> Result<(), ReportError> {
+fn write_figure(figure: &Figure, folder: &Path, size: Size) -> Result<(), ReportError> {
     let path = |kind: &str| folder.join(format!("{}.{kind}", figure.name));
     write_atomically(&path("csv"), &figure.data.csv())?;
     let Ok(drawing) = &figure.drawing else {
-        for path in [path("svg"), path("png")] {
+        for path in ["svg", "png", "pdf"].map(path) {
             match std::fs::remove_file(&path) {
                 Err(source) if source.kind() != std::io::ErrorKind::NotFound => {
                     return Err(RecordError::Write { path, source }.into());
@@ -163,7 +175,10 @@ fn write_figure(figure: &Figure, folder: &Path) -> Result<(), ReportError> {
         }
         return Ok(());
     };
-    let svg = svg::write(drawing, figure.name, figure.title, &figure.caption, Styles::Own);
+    let svg = svg::write(drawing, &figure.name, &figure.title, &figure.caption, Styles::Own);
     write_atomically(&path("svg"), svg.as_bytes())?;
-    Ok(write_atomically(&path("png"), &png::write(drawing)?)?)
+
+    let picture = Picture::of(&svg)?;
+    write_atomically(&path("png"), &picture.png()?)?;
+    Ok(write_atomically(&path("pdf"), &picture.pdf(size)?)?)
 }

@@ -5,7 +5,10 @@ use std::fs;
 use std::path::Path;
 
 use super::scripted::{Options, config, read, run};
-use crate::report::{self, Written};
+use crate::defects::decisions::Decisions;
+use crate::experiments::tables::Choice;
+use crate::report::figure::size::Size;
+use crate::report::{self, ReportError, View, Written};
 use msf_support::storage::names;
 
 /// The limit at which result sets were measured again, CPU seconds.
@@ -92,16 +95,22 @@ pub(crate) fn unfinish(root: &Path) {
 
 /// Reports on folders; the result and the page.
 pub(crate) fn report(folders: &[&Path], out: &Path) -> (Written, String) {
-    let folders: Vec<_> = folders.iter().map(|folder| (*folder).to_owned()).collect();
-    let written = report::write(
-        &folders,
-        out,
-        crate::report::View {
-            decisions: &crate::defects::decisions::Decisions::default(),
-            reloads: false,
-        },
-    )
-    .expect("a report");
+    let written = report_on_arms(folders, &[], out).expect("a report");
     let page = fs::read_to_string(&written.page).expect("the page");
     (written, page)
+}
+
+pub(crate) fn report_on_arms(
+    folders: &[&Path],
+    arms: &[String],
+    out: &Path,
+) -> Result<Written, ReportError> {
+    let folders: Vec<_> = folders.iter().map(|folder| (*folder).to_owned()).collect();
+    let decisions = &Decisions::default();
+    let tables = &Choice::default();
+    report::write(
+        &folders,
+        out,
+        View { decisions, reloads: false, arms, size: Size::default(), tables },
+    )
 }

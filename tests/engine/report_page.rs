@@ -6,7 +6,8 @@ use std::fs;
 use std::path::Path;
 
 use super::recorded::{
-    experiment, make_run, make_run_with, make_sized_run, measure_result_set, report, unfinish,
+    experiment, make_run, make_run_with, make_sized_run, measure_result_set, report,
+    report_on_arms, unfinish,
 };
 use super::support::sweep::Sweep;
 use crate::report::ReportError;
@@ -21,7 +22,7 @@ const FIGURES: [(&str, &[&str]); 15] = [
     ("pareto-time-lines", &["t-score [s]", "lines covered [lines]"]),
     ("pareto-time-complexity", &["t-score [s]", "complexity [nodes and assertions]"]),
     ("pareto-lines-complexity", &["lines covered [lines]", "complexity [nodes and assertions]"]),
-    ("cdf", &["CPU time of the target [s]", "share of the result set solved [1]", "limit 10 s"]),
+    ("cdf", &["CPU time of the target [s]", "share of the result set solved", "limit 10 s"]),
     ("cactus", &["scripts solved [count]", "CPU time per script [s]"]),
     ("convergence-t-score", &["mean t-score [s]", "solver CPU time charged to the search [s]"]),
     (
@@ -41,7 +42,7 @@ const FIGURES: [(&str, &[&str]); 15] = [
         "scatter",
         &["CPU time of the target, z3str3 [s]", "CPU time of the reference, cvc4 [s]", "100\u{d7}"],
     ),
-    ("operators", &["of offspring [%]", "beat its parents"]),
+    ("operators", &["of offspring [%]", "survived"]),
     ("solver-time", &["share of solver CPU time [%]"]),
     ("evaluations", &["evaluations [count]", "solver CPU time charged to the search [s]"]),
 ];
@@ -88,6 +89,8 @@ fn an_experiment_is_reported_with_every_plot_and_nothing_is_loaded() {
             "{name}: {} bytes",
             picture.len()
         );
+        let pdf = fs::read(written.plots.join(format!("{name}.pdf"))).expect("the PDF");
+        has(&String::from_utf8_lossy(&pdf), &["/MediaBox[0 0 252 ", "/FontFile2"]);
         let data = fs::read_to_string(written.plots.join(format!("{name}.csv"))).expect("the data");
         assert!(data.starts_with("arm,") && data.lines().count() > 2, "{name}: {data:.200}");
     }
@@ -119,10 +122,11 @@ fn plots_show_an_arms_label_unless_it_would_not_tell_the_arm_apart_and_their_dat
     let folder = experiment();
     let path = folder.path().join("experiment.toml");
     let plan = fs::read_to_string(&path).expect("the plan") + "label = 'Other'\n";
-    let (longest, long) = ("x".repeat(40), "x".repeat(41));
+    let (longest, long) = ("x".repeat(80), "x".repeat(81));
     let markup = ("<i>A & B", "<i>A & B");
     let others = [
         ("Défaut", "Défaut"),
+        ("rate $p_{m}$", "rate p_m"),
         ("随机", "stringfuzz"),
         ("Other", "stringfuzz"),
         (" ", "stringfuzz"),
@@ -195,12 +199,12 @@ fn population_sizes_are_compared_where_they_differ() {
     }
     let (written, page) = report(&[folder.path()], &folder.path().join("report"));
     for (name, axis) in [
-        ("population-timeouts", "timeouts, relative [1]"),
-        ("population-convergence", "convergence time, relative [1]"),
+        ("population-timeouts", "timeouts, relative"),
+        ("population-convergence", "convergence time, relative"),
     ] {
-        assert!(written.drawn.contains(&name), "{name}: {:?}", written.missing);
+        assert!(written.drawn.iter().any(|it| it == name), "{name}: {:?}", written.missing);
         let svg = fs::read_to_string(written.plots.join(format!("{name}.svg"))).unwrap();
-        assert!(svg.contains(axis) && svg.contains("population [scripts]"), "{name}");
+        assert!(svg.contains(axis) && svg.contains(">population<"), "{name}");
         let data = fs::read_to_string(written.plots.join(format!("{name}.csv"))).unwrap();
         assert_eq!(data.lines().count(), 5, "{data}");
     }
@@ -208,6 +212,38 @@ fn population_sizes_are_compared_where_they_differ() {
         page.contains("relative to population-12"),
         "no plan: the first arm by name is the baseline"
     );
+}
+
+#[test]
+fn runs_with_different_settings_are_never_pooled() {
+    let folder = tempfile::tempdir().unwrap();
+    for (seed, mutation) in [(1, 0.25), (2, 0.25), (3, 0.75)] {
+        let settings =
+            format!("population = 6\ngenerations = 2\nseed = {seed}\nmutation = {mutation}");
+        make_run_with(&folder.path().join(seed.to_string()), &settings);
+    }
+    let runs = ["1", "2", "3"].map(|it| folder.path().join(it));
+
+    let (_, page) = report(&runs.each_ref().map(|it| it.as_path()), &folder.path().join("out"));
+    has(&page, &["2 runs of paper (mutation 0.25); 1 run of paper (mutation 0.75)"]);
+}
+
+#[test]
+fn chosen_arms_are_alone_in_plots_tables_and_the_document() {
+    let folder = experiment();
+    let out = folder.path().join("report");
+    let choose = |arm: &str| report_on_arms(&[folder.path()], &[arm.to_owned()], &out);
+
+    let document = choose("stringfuzz").unwrap().document.expect("a document");
+    let text = fs::read_to_string(&document).unwrap();
+    has(&text, &["\nStringFuzz & ", "{plots/cdf.pdf}"]);
+    assert!(!text.contains("paper & ") && !text.contains("in parentheses"), "{text}");
+    assert!(!fs::read_to_string(out.join("plots/cdf.csv")).unwrap().contains("\ndefault,"));
+    has(&choose("other").unwrap_err().to_string(), &["choose from: stringfuzz, default"]);
+
+    fs::write(&document, "mine").unwrap();
+    assert!(matches!(choose("paper"), Err(ReportError::Foreign { .. })));
+    assert_eq!(fs::read_to_string(&document).unwrap(), "mine");
 }
 
 #[test]
@@ -478,7 +514,7 @@ fn a_caption_has_at_most_two_sentences_and_the_papers_search_is_called_paper() {
     let folder = tempfile::tempdir().unwrap();
     let (one, other) = (folder.path().join("one"), folder.path().join("other"));
     make_run(&one, "default", 1);
-    make_sized_run(&other, 6, 2);
+    make_run(&other, "default", 2);
     let third = folder.path().join("third");
     make_run(&third, "random", 1);
     let (written, page) = report(&[&one, &other, &third], &folder.path().join("out"));
@@ -595,17 +631,8 @@ fn solver_time_is_that_of_the_whole_run_and_lines_are_told_where_they_are_counte
 fn damage_is_named_and_other_folders_are_refused() {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().join("run");
-    let refused = |path: &Path| {
-        crate::report::write(
-            &[path.to_owned()],
-            &folder.path().join("out"),
-            crate::report::View {
-                decisions: &crate::defects::decisions::Decisions::default(),
-                reloads: false,
-            },
-        )
-        .unwrap_err()
-    };
+    let refused =
+        |path: &Path| report_on_arms(&[path], &[], &folder.path().join("out")).unwrap_err();
     assert!(matches!(refused(folder.path()), ReportError::NotResults { .. }));
     make_run(&root, "default", 1);
     let rows = fs::read_to_string(root.join(names::GENERATIONS)).unwrap();

@@ -21,6 +21,7 @@ mod coverage_smoke;
 mod damaged_run;
 mod decisions;
 mod distinct_smoke;
+mod document;
 mod evaluate_real;
 mod experiment_interrupted;
 mod experiment_task;

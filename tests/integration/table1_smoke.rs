@@ -74,18 +74,17 @@ fn check_table(folder: &Folder, run: &str, arms: &[&str]) {
     let markdown = printed(folder, "experiment tables");
     assert!(markdown.starts_with(&stdout), "`run` prints the first table");
     let first = markdown.split("###").nth(1).expect("a table");
-    for title in [
-        "Tot_lines",
-        "Avg_lines",
-        "Avg_tScore",
-        "Num_timeout",
-        "Avg_complexity",
-        "Evaluations",
-        "Causes kept",
-        "Timeouts of z3str3@4.8.11",
-    ] {
-        assert!(first.contains(title), "{title}: {first}");
-    }
+    has(first, &["Tot_lines", "Avg_lines", "Avg_tScore", "Num_timeout", "Avg_complexity"]);
+    assert!(!first.contains("Evaluations"), "{first}");
+    let second = markdown.split("###").nth(2).expect("our table");
+    has(second, &["Evaluations", "Causes kept", "Timeouts of z3str3@4.8.11"]);
+    assert!(!second.contains("parentheses"), "{second}");
+
+    let chosen = printed(folder, "experiment tables --only results --columns generations,timeouts");
+    has(&chosen, &["| Method | Generations | Num_timeout |"]);
+    has(&folder.ends(2, "experiment tables --columns lines"), &["choose from: total_lines"]);
+    printed(folder, "experiment tables");
+
     let rows: Vec<&str> = first.lines().filter(|line| line.starts_with("| ")).skip(2).collect();
     assert_eq!(rows.len(), arms.len(), "{first}");
     // The paper's numbers stand beside ours.

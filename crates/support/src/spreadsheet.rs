@@ -2,7 +2,7 @@
 //! formulas.
 
 /// A table as CSV, without formulas.
-pub fn csv(columns: &[&str], rows: &[Vec<String>]) -> Vec<u8> {
+pub fn csv(columns: &[impl AsRef<[u8]>], rows: &[Vec<String>]) -> Vec<u8> {
     let mut writer = csv::Writer::from_writer(Vec::new());
     // Writing into memory cannot fail, and all rows are as long as the header.
     drop(writer.write_record(columns));

@@ -9,6 +9,8 @@ use serde::Serialize;
 
 use crate::commands::job::decisions::{DecisionsFile, in_force};
 use crate::commands::job::place::check_folder_of_page;
+use crate::experiments::tables::Choice;
+use crate::report::figure::size::Size;
 use crate::report::{self, View, Written};
 
 /// What `--help` prints below the options.
@@ -16,13 +18,16 @@ const EXAMPLES: &str = "\
 Examples:
   mulstringfuzz report runs/z3                           # runs/z3/report/report.html
   mulstringfuzz report nights --watch                    # each defect once, kept up to date
-  mulstringfuzz report runs/a runs/b --out comparison    # two search variants, side by side";
+  mulstringfuzz report runs/a runs/b --out comparison    # two search variants, side by side
+  mulstringfuzz report runs/table1-afternoon --arms default,random --width 8.4cm";
 
 /// `--watch` pauses at least so long, and so many times as long as it has worked.
 const LEAST_PAUSE: Duration = Duration::from_secs(10);
 const PAUSE_FACTOR: u32 = 20;
 
-/// Write one self-contained HTML report on runs, with all plots as SVG, PNG and CSV beside it.
+/// Write one self-contained HTML report on runs, with all plots as PDF, SVG, PNG and CSV.
+///
+/// An experiment also gets report.tex, a LaTeX document with its tables and figures.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct ReportArgs {
@@ -41,14 +46,22 @@ pub(crate) struct ReportArgs {
     pub watch: bool,
     #[command(flatten)]
     decisions: DecisionsFile,
+    /// Show only these arms
+    #[arg(long, value_name = "ARM", value_delimiter = ',')]
+    arms: Vec<String>,
+    #[command(flatten)]
+    size: Size,
+    #[command(flatten)]
+    tables: Choice,
 }
 
 /// The result.
 #[derive(Debug, Serialize)]
 struct Row<'a> {
     report: String,
+    document: Option<String>,
     plots: String,
-    drawn: &'a [&'static str],
+    drawn: &'a [String],
     missing: Vec<Missing<'a>>,
     arms: usize,
     runs: usize,
@@ -71,7 +84,9 @@ pub(crate) fn run(args: &ReportArgs, output: &mut dyn Write) -> anyhow::Result<(
     };
     check_folder_of_page(&out, "a report", report::PAGE, report::MARK)?;
     args.decisions.put_in_force()?;
-    let view = View { decisions: in_force(), reloads: args.watch };
+    args.size.check()?;
+    let ReportArgs { arms, tables, .. } = args;
+    let view = View { decisions: in_force(), reloads: args.watch, arms, size: args.size, tables };
 
     let mut began = Instant::now();
     let mut written = report::write(&args.folders, &out, view)?;
@@ -93,6 +108,7 @@ fn print(written: &Written, json: bool, output: &mut dyn Write) -> anyhow::Resul
     let missing = written.missing.iter().map(|(name, reason)| Missing { name, reason }).collect();
     let row = Row {
         report: written.page.display().to_string(),
+        document: written.document.as_ref().map(|it| it.display().to_string()),
         plots: written.plots.display().to_string(),
         drawn: &written.drawn,
         missing,

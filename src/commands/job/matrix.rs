@@ -61,9 +61,9 @@ pub(crate) struct MatrixRequest {
         help_heading = "Limits"
     )]
     pub jobs: NonZeroUsize,
-    /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png),
-    /// the number of defects of each solver (releases.csv, .svg, .png), and each run as it ends
-    /// (runs.csv; with --answers, script by script)
+    /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png,
+    /// .pdf), the number of defects of each solver (releases.csv, .svg, .png, .pdf), and each run as
+    /// it ends (runs.csv; with --answers, script by script)
     #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
     /// The random seed of each solver [default: its own]

@@ -8,16 +8,16 @@ use crate::experiments::compute::Compute;
 
 /// What only searches have.
 const FUZZING: &str =
-    "`baseline`, `census`, `check-suspects`, `measure-limit`, `triage` and `settings`";
+    "`baseline`, `census`, `check-suspects`, `like-fuzz`, `measure-limit`, `triage` and `settings`";
 
 impl Spec {
     /// Whether it is one experiment of one kind, with all that this kind needs and nothing of
     /// another one; if not, why not.
     pub(super) fn check(&self) -> Result<(), String> {
-        if self.arm.is_empty() && self.grid.is_none() {
+        if self.arm.is_empty() {
             return Err("it has no [[arm]]".into());
         }
-        let arms = self.arms();
+        let arms = &self.arm;
         for (index, arm) in arms.iter().enumerate() {
             check_name(&arm.name, "an arm")?;
             if arms[..index].iter().any(|other| other.name == arm.name) {
@@ -59,7 +59,7 @@ impl Spec {
             return Err(format!("{FUZZING} are for searches, and it has [coverage]"));
         }
         if self.hunts() {
-            return Err("`grid`, `defect` and `hunt` are for hunts, and it has [coverage]".into());
+            return Err("`defect` and `hunt` are for hunts, and it has [coverage]".into());
         }
         let all = self.scale.values().map(|scale| &scale.coverage).chain(&self.coverage);
         match all.flat_map(|settings| settings.seeds.iter().flatten()).find(|seed| !seed.exists()) {
@@ -73,6 +73,7 @@ impl Spec {
         self.baseline.is_some()
             || self.census.is_some()
             || self.check_suspects
+            || self.like_fuzz
             || !is_default(&self.settings)
             || !is_default(&self.triage)
             || self
@@ -85,8 +86,7 @@ impl Spec {
 
     /// Whether it has what only hunts have, besides `[hunt]`.
     fn hunts(&self) -> bool {
-        self.grid.is_some()
-            || !self.defect.is_empty()
+        !self.defect.is_empty()
             || self.scale.values().any(|scale| !is_default(&scale.hunt))
             || self.arm.iter().any(|arm| !is_default(&arm.hunt) || arm.published.is_some())
     }
@@ -96,9 +96,14 @@ impl Spec {
         match &self.baseline {
             None => return Err("searches need a `baseline`, one of the arms".into()),
             Some(name) if self.arm.iter().all(|arm| arm.name != *name) => {
-                return Err(format!("the baseline `{name}` is not one of its arms"));
+                let arms: Vec<&str> = self.arm.iter().map(|arm| arm.name.as_str()).collect();
+                let arms = arms.join(", ");
+                return Err(format!("the baseline `{name}` is not one of its arms: {arms}"));
             }
             Some(_) => {}
+        }
+        if self.compute.contains(&Compute::Thirds) && !self.like_fuzz {
+            return Err("the table `thirds` needs `like-fuzz = true`".into());
         }
         for (name, scale) in &self.scale {
             if scale.measure_limit.is_none_or(|limit| limit.is_zero()) {
@@ -106,7 +111,7 @@ impl Spec {
             }
         }
         if self.hunts() {
-            return Err("`grid`, `defect` and `hunt` are for hunts: add [hunt] with the settings \
+            return Err("`defect` and `hunt` are for hunts: add [hunt] with the settings \
                         that all hunts share"
                 .into());
         }

@@ -192,7 +192,7 @@ fn answers(answered: &Answered<'_>) -> Table {
         note: note(answered),
         headings,
         rows,
-        columns: vec![
+        columns: [
             "solver",
             "arm",
             "source",
@@ -203,7 +203,9 @@ fn answers(answered: &Answered<'_>) -> Table {
             "wrong",
             "invalid_model",
             "undecided",
-        ],
+        ]
+        .map(str::to_owned)
+        .into(),
         records,
     }
 }

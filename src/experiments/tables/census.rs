@@ -3,11 +3,6 @@
 use super::column::Column;
 use crate::experiments::{Census, Searches};
 
-pub(super) const NOTE: &str = " Causes kept: confirmed causes of the result set's timeouts beside \
-                               a quick reference. Causes found: the same of the whole run. \
-                               Timeouts of other releases: in the result set, at the limit of the \
-                               search; an answer of unknown is no timeout.";
-
 /// None without a census.
 pub(super) fn columns(searches: &Searches) -> Vec<Column> {
     let Some(settings) = &searches.census else { return Vec::new() };

@@ -3,7 +3,7 @@
 use super::collect::ArmRuns;
 use super::layout::grouped;
 use super::measure::Measure;
-use crate::experiments::{Census, PaperRow, RunMeasures};
+use crate::experiments::{Census, RunMeasures};
 
 pub(super) struct Column {
     /// Its name in files.
@@ -41,9 +41,9 @@ impl Column {
     }
 
     /// What the paper found.
-    pub(super) fn published(&self, paper: &PaperRow) -> Option<f64> {
+    pub(super) fn published(&self, arm: &ArmRuns<'_>) -> Option<f64> {
         match &self.source {
-            Source::Measure(measure) => (measure.paper)(paper),
+            Source::Measure(measure) => (measure.paper)(&arm.arm.paper?),
             Source::Census(_) => None,
         }
     }

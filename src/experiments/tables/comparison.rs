@@ -106,7 +106,9 @@ fn table(collected: &Collected<'_>, column: &Column) -> Table {
             .into(),
         headings: headings.map(str::to_owned).into(),
         rows,
-        columns: vec!["arm", "runs", "median", "low", "high", "u", "p", "p_holm", "a12"],
+        columns: ["arm", "runs", "median", "low", "high", "u", "p", "p_holm", "a12"]
+            .map(str::to_owned)
+            .into(),
         records,
     }
 }

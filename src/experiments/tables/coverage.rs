@@ -208,7 +208,9 @@ fn only_here(covering: &Covering<'_>) -> Result<Table, CoverageError> {
             .into(),
         headings: ["only in".to_owned()].into_iter().chain(labels).collect(),
         rows,
-        columns: vec!["arm", "other", "repeats", "lines", "least_lines", "functions", "branches"],
+        columns: ["arm", "other", "repeats", "lines", "least_lines", "functions", "branches"]
+            .map(str::to_owned)
+            .into(),
         records,
     })
 }

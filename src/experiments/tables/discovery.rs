@@ -49,7 +49,7 @@ struct Found<'a> {
 fn curves(arms: &[Found<'_>], finished: &str) -> Table {
     let end = arms.iter().flat_map(|arm| &arm.runs).map(|run| run.end).fold(0.0, f64::max);
     let moment = |step: u32| end * f64::from(step) / f64::from(STEPS);
-    let title = "Distinct confirmed defects by the solver time of the search";
+    let title = "Defects by the solver time of the search";
     let note = format!(
         "Means over the runs after the given CPU seconds of search, including pattern learning. A \
          defect counts from the evaluation of the first script that the triage assigns to it. \
@@ -79,7 +79,7 @@ fn curves(arms: &[Found<'_>], finished: &str) -> Table {
 
 /// When the k-th was found.
 fn times(arms: &[Found<'_>], finished: &str) -> Table {
-    let title = "Solver time of the search until the k-th distinct confirmed defect";
+    let title = "Solver time of the search until the k-th defect";
     let note = format!(
         "Medians over the runs, in CPU seconds charged to the search: by then, half of the runs \
          had found k defects. {finished}."

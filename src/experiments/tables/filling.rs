@@ -29,12 +29,8 @@ impl<T: Copy> Filling<'_, T> {
     }
 
     /// Adds a column to the CSV file.
-    pub(crate) fn store<V: Display>(
-        &mut self,
-        key: &'static str,
-        cell: impl Fn(T) -> V,
-    ) -> &mut Self {
-        self.table.columns.push(key);
+    pub(crate) fn store<V: Display>(&mut self, key: &str, cell: impl Fn(T) -> V) -> &mut Self {
+        self.table.columns.push(key.to_owned());
         append(&mut self.table.records, &self.items, cell);
         self
     }
@@ -42,7 +38,7 @@ impl<T: Copy> Filling<'_, T> {
     /// Adds a column to the CSV file that is empty where there is no value.
     pub(crate) fn store_some<V: Display>(
         &mut self,
-        key: &'static str,
+        key: &str,
         cell: impl Fn(T) -> Option<V>,
     ) -> &mut Self {
         self.store(key, |item| cell(item).map(|it| it.to_string()).unwrap_or_default())
@@ -52,7 +48,7 @@ impl<T: Copy> Filling<'_, T> {
     pub(crate) fn add<V: Display>(
         &mut self,
         heading: &str,
-        key: &'static str,
+        key: &str,
         cell: impl Fn(T) -> V,
     ) -> &mut Self {
         self.show(heading, &cell).store(key, &cell)
@@ -62,7 +58,7 @@ impl<T: Copy> Filling<'_, T> {
     pub(crate) fn add_count(
         &mut self,
         heading: &str,
-        key: &'static str,
+        key: &str,
         count: impl Fn(T) -> u64,
     ) -> &mut Self {
         self.show(heading, |item| grouped(count(item) as f64, 0)).store(key, &count)

@@ -94,7 +94,9 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
         note,
         headings: headings.clone(),
         rows,
-        columns: vec!["defect", "depth", "assertions", "runs", "found", column],
+        columns: ["defect", "depth", "assertions", "runs", "found", column]
+            .map(str::to_owned)
+            .into(),
         records,
     };
     let what = "by the bounds of depth (rows) and assertions (columns)";

@@ -2,6 +2,10 @@
 
 use std::fmt::Write;
 
+use statrs::statistics::Statistics;
+
+use super::latex;
+use crate::experiments::statistics::mean;
 use msf_support::markdown::{plain, plain_cell};
 use msf_support::{number, spreadsheet};
 
@@ -20,7 +24,7 @@ pub(crate) struct Table {
     /// The rows as people read them: as many texts as headings.
     pub rows: Vec<Vec<String>>,
     /// The columns of the CSV file.
-    pub columns: Vec<&'static str>,
+    pub columns: Vec<String>,
     /// The rows of the CSV file: numbers are not rounded.
     pub records: Vec<Vec<String>>,
 }
@@ -53,9 +57,9 @@ impl Table {
             Err(_) => serde_json::json!(text),
         };
         // The first column is a name, whatever it looks like.
-        let cell = |(column, (key, text)): (usize, (&&'static str, &String))| {
+        let cell = |(column, (key, text)): (usize, (&String, &String))| {
             let value = if column == 0 { serde_json::json!(text) } else { value(text) };
-            ((*key).to_owned(), value)
+            (key.clone(), value)
         };
         let row = |record: &Vec<String>| -> serde_json::Map<String, serde_json::Value> {
             self.columns.iter().zip(record).enumerate().map(cell).collect()
@@ -94,7 +98,7 @@ impl Format {
         match self {
             Format::Markdown => markdown(table),
             Format::Csv => csv(table),
-            Format::Latex => latex(table),
+            Format::Latex => latex::tabulars(table),
         }
     }
 
@@ -120,6 +124,13 @@ pub(in crate::experiments) fn rounded(value: Option<f64>, digits: usize) -> Stri
 /// A number with its thousands grouped: `12,345.6`.
 pub(super) fn grouped(value: f64, digits: usize) -> String {
     number::grouped(&format!("{value:.digits$}"))
+}
+
+/// A mean, and the standard deviation if there are several values.
+pub(super) fn with_spread(values: &[f64], text: impl Fn(f64) -> String) -> String {
+    let spread =
+        if values.len() > 1 { format!(" ± {}", text(values.std_dev())) } else { String::new() };
+    or_none(mean(values), &text) + &spread
 }
 
 /// A median of counts: whole, or a half.
@@ -173,39 +184,6 @@ fn csv(table: &Table) -> String {
     String::from_utf8(spreadsheet::csv(&table.columns, &table.records)).unwrap_or_default()
 }
 
-fn latex(table: &Table) -> String {
-    let line =
-        |row: &Vec<String>| row.iter().map(|cell| in_latex(cell)).collect::<Vec<_>>().join(" & ");
-    let mut text = String::new();
-    add!(text, "% {}", table.title.replace('\n', " "));
-    add!(text, "\\begin{{tabular}}{{l{}}}", "r".repeat(table.headings.len().saturating_sub(1)));
-    add!(text, "\\toprule\n{} \\\\\n\\midrule", line(&table.headings));
-    for row in &table.rows {
-        add!(text, "{} \\\\", line(row));
-    }
-    add!(text, "\\bottomrule\n\\end{{tabular}}");
-    text
-}
-
-fn in_latex(text: &str) -> String {
-    text.chars().fold(String::new(), |mut latex, c| {
-        match c {
-            '\\' => latex.push_str("\\textbackslash{}"),
-            '~' => latex.push_str("\\textasciitilde{}"),
-            '^' => latex.push_str("\\textasciicircum{}"),
-            '&' | '%' | '$' | '#' | '_' | '{' | '}' => {
-                latex.push('\\');
-                latex.push(c);
-            }
-            '–' => latex.push_str("--"),
-            '×' => latex.push_str("$\\times$"),
-            '<' => latex.push_str("$<$"),
-            c => latex.push(c),
-        }
-        latex
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -217,7 +195,7 @@ mod tests {
             note: "A note.".into(),
             headings: vec!["Method".into(), "Tot_lines".into()],
             rows: vec![vec!["a|b & c".into(), "1,234.5".into()]],
-            columns: vec!["arm", "total_lines"],
+            columns: vec!["arm".into(), "total_lines".into()],
             records: vec![vec!["a|b, c".into(), "1234.5".into()]],
         }
     }
@@ -232,8 +210,9 @@ mod tests {
         assert_eq!(Format::Csv.of(&table()), "arm,total_lines\n\"a|b, c\",1234.5\n");
         assert_eq!(
             Format::Latex.of(&table()),
-            "% A title\n\\begin{tabular}{lr}\n\\toprule\nMethod & Tot\\_lines \\\\\n\\midrule\n\
-             a|b \\& c & 1,234.5 \\\\\n\\bottomrule\n\\end{tabular}\n"
+            "% A title\n{\\footnotesize\\setlength{\\tabcolsep}{2.5pt}%\n\\begin{tabular}{@{}lr@{}}\n\
+             \\toprule\nMethod & Tot\\_lines \\\\\n\\midrule\na\\textbar{}b \\& c & 1,234.5 \\\\\n\
+             \\bottomrule\n\\end{tabular}}\n"
         );
     }
 

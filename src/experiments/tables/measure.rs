@@ -57,7 +57,7 @@ impl Measure {
     pub(crate) const EVALUATIONS: Self =
         Self::new("evaluations", "Evaluations", "", 1, |run| Some(run.evaluations));
     pub(crate) const DEFECTS: Self =
-        Self::new("defects", "Defects", "", 1, |run| Some(run.defects));
+        Self::new("defects", "Slow scripts", "", 1, |run| Some(run.defects));
     pub(crate) const HYPERVOLUME: Self =
         Self::new("hypervolume", "Hypervolume", "", 2, |run| run.hypervolume);
     pub(crate) const GENERATIONS: Self =
@@ -76,7 +76,7 @@ impl Measure {
         });
     pub(crate) const SOLVED: Self = Self::new("solved", "Solved", "%", 1, |run| Some(run.solved));
     pub(crate) const DISTINCT: Self =
-        Self::new("distinct", "Distinct", "", 1, |run| Some(run.distinct()));
+        Self::new("distinct", "Defects", "", 1, |run| Some(run.distinct()));
     pub(crate) const ALL_SECONDS: Self =
         Self::new("all_seconds", "Solver time with triage", "CPU s", 1, |run| {
             Some(run.all_seconds())

@@ -13,6 +13,7 @@ mod filling;
 mod fronts;
 mod hunted;
 mod iterations;
+pub(crate) mod latex;
 mod layout;
 mod measure;
 mod rediscovered;
@@ -20,17 +21,20 @@ mod relative;
 mod results;
 mod sizes;
 mod solved;
+mod thirds;
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 pub(crate) use collect::Collected;
 pub(super) use layout::rounded;
 pub(crate) use layout::{Format, Table};
+pub(crate) use results::Choice;
 
 use super::ExperimentError;
 use super::compute::Compute;
 use super::folder::{ExperimentFolder, names};
-use super::{Hunts, Searches};
+use super::{Arm, Hunts, Searches};
 use answers::Answered;
 use covering::Covering;
 use hunted::Hunted;
@@ -44,6 +48,8 @@ pub(crate) struct Tables<'a> {
     /// The tables, in the order of the plan.
     pub all: Vec<Table>,
     pub(super) summary: Option<Summary>,
+    /// The runs, if they are searches.
+    collected: Option<Collected<'a>>,
 }
 
 /// A kind's own form of its result, for the output of `experiment run`.
@@ -61,8 +67,23 @@ impl<'a> Tables<'a> {
         folder.plan.kind.tables(folder)
     }
 
-    pub(super) fn new(folder: &'a ExperimentFolder, all: Vec<Table>, runs: Table) -> Self {
-        Tables { folder, runs, all, summary: None }
+    pub(super) fn new(folder: &'a ExperimentFolder, all: Vec<Table>, mut runs: Table) -> Self {
+        add_swept_settings(&mut runs, &folder.plan.arms);
+        Tables { folder, runs, all, summary: None, collected: None }
+    }
+
+    /// Gives the table `results` the user's columns.
+    pub(crate) fn choose(mut self, choice: &Choice) -> Result<Self, ExperimentError> {
+        let place = self.all.iter().position(|table| table.name == results::NAME);
+        match (place, &self.collected) {
+            (Some(place), Some(collected)) => {
+                let chosen = results::tables(collected, choice)?;
+                self.all.splice(place..place + chosen.len(), chosen);
+            }
+            _ if *choice != Choice::default() => return Err(ExperimentError::NoResults),
+            _ => {}
+        }
+        Ok(self)
     }
 
     pub(super) fn of_searches(
@@ -73,7 +94,8 @@ impl<'a> Tables<'a> {
             (Collected::read(folder, searches)?, &folder.plan.compute, Vec::new());
         for compute in wanted {
             match compute {
-                Compute::Results => all.push(results::table(&collected)),
+                Compute::Results => all.extend(results::tables(&collected, &Choice::default())?),
+                Compute::Thirds => all.push(thirds::table(&collected)?),
                 Compute::Comparison => all.extend(comparison::tables(&collected)),
                 Compute::Relative => all.push(relative::table(&collected)),
                 Compute::Solved => all.push(solved::table(&collected)),
@@ -85,7 +107,8 @@ impl<'a> Tables<'a> {
                 _ => {}
             }
         }
-        Ok(Tables::new(folder, all, collect::runs_table(&collected)))
+        let tables = Tables::new(folder, all, collect::runs_table(&collected));
+        Ok(Tables { collected: Some(collected), ..tables })
     }
 
     pub(super) fn of_coverage(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
@@ -153,6 +176,21 @@ impl<'a> Tables<'a> {
             written.push(self.folder.write(Path::new(name), text.as_bytes())?);
         }
         Ok(written)
+    }
+}
+
+/// Adds a column for each to a table whose rows begin with their arm's name.
+fn add_swept_settings(runs: &mut Table, arms: &[Arm]) {
+    let keys: BTreeSet<&String> = arms.iter().flat_map(|arm| arm.swept.keys()).collect();
+    for key in keys {
+        let name = key.replace(['-', '.'], "_");
+        // `generations` is both a setting and a measure.
+        runs.columns.push(if runs.columns.contains(&name) { format!("set_{name}") } else { name });
+
+        for record in &mut runs.records {
+            let arm = arms.iter().find(|arm| arm.name == record[0]);
+            record.push(arm.and_then(|arm| arm.swept.get(key)).cloned().unwrap_or_default());
+        }
     }
 }
 

@@ -1,100 +1,161 @@
-//! The paper's Table I: means over the runs of each arm, the paper's own beside them.
+//! The paper's Table I with its own numbers beside ours, and a second table with our columns.
 
 use super::census;
 use super::collect::{ArmRuns, Collected};
 use super::column::Column;
-use super::layout::{Table, or_none};
+use super::layout::{Table, or_none, with_spread};
 use super::measure::Measure;
+use crate::experiments::ExperimentError;
 use crate::experiments::statistics::mean;
 use msf_support::duration::format_duration;
+use msf_support::number::counted;
 
-/// The paper's columns, then three of ours.
-const COLUMNS: [Measure; 8] = [
+pub(super) const NAME: &str = "results";
+
+const PAPERS: [Measure; 5] = [
     Measure::TOTAL_LINES,
     Measure::MEAN_LINES,
     Measure::MEAN_T_SCORE,
     Measure::TIMEOUTS,
     Measure::MEAN_COMPLEXITY,
-    Measure::EVALUATIONS,
-    Measure::DEFECTS,
-    Measure::CORE_SECONDS,
 ];
-/// The keys of the paper's own values for the first of those columns.
-const PUBLISHED: [&str; 5] = [
-    "paper_total_lines",
-    "paper_mean_lines",
-    "paper_mean_t_score",
-    "paper_timeouts",
-    "paper_mean_complexity",
+const OURS: [Measure; 3] = [Measure::EVALUATIONS, Measure::DEFECTS, Measure::CORE_SECONDS];
+/// These appear only if they are chosen.
+const OTHERS: [Measure; 4] = [
+    Measure::HYPERVOLUME,
+    Measure::GENERATIONS,
+    Measure::CONVERGENCE_SECONDS,
+    Measure::CHARGED_SECONDS,
 ];
-/// What the column of the triage is.
-const TOLD: &str = " Distinct: defects that a triage has deduplicated and confirmed, within its \
-                    own budget of solver time. It is a lower bound if that budget ends before the \
-                    run's candidates do.";
 
-/// The table.
-pub(super) fn table(collected: &Collected<'_>) -> Table {
-    let Collected { plan, searches, .. } = collected;
-    let usual: Vec<Column> = COLUMNS.iter().map(Column::of_measure).collect();
-    let mut optional = Vec::new();
-    if searches.triages() {
-        optional.push(Column::of_measure(&Measure::DISTINCT));
-    }
-    optional.extend(census::columns(searches));
-
-    let limit = searches
-        .config(collected.baseline().arm, plan.seed)
-        .map(|config| config.limit)
-        .unwrap_or_default();
-    let note = format!(
-        "Means over the runs; the paper's values are in parentheses. {}. CPU limit in the search \
-         {} (so that the t-score is at most {}; in the paper 5s and 10s); Num_timeout: scripts of \
-         the result set on which the target ran out of time (or memory) in {} of CPU time (in the \
-         paper 40m); Defects: those of them that the reference answered within a tenth of that. \
-         Avg_tScore is Eq. 1 in every row; where the search is by the target's time alone \
-         (StringFuzz's default, only time) the paper prints that time, at most 5s. Eq. 1 \
-         saturates: among scripts that time out it differs only by the reference's milliseconds, \
-         which are noisy. All arms get the same solver time, counting only the solver runs that \
-         their search uses. Core time is the total CPU time of a search, including other solver \
-         runs, repeated timings and the fuzzer's own work (RQ3).{}{}",
-        collected.finished(),
-        format_duration(limit),
-        format_duration(limit * 2),
-        format_duration(searches.measure_limit),
-        if searches.triages() { TOLD } else { "" },
-        if searches.census.is_some() { census::NOTE } else { "" },
-    );
-
-    let mut table = Table::new("results", &plan.title, &note);
-    let mut columns = collected.fill(&mut table);
-    for column in usual.iter().chain(&optional) {
-        columns.show(&column.heading, |arm| cell(column, arm));
-    }
-    for column in &usual {
-        columns.store_some(column.key, |arm| mean(&column.values(arm)));
-    }
-    for (key, column) in PUBLISHED.into_iter().zip(&usual) {
-        columns.store_some(key, |arm| column.published(&arm.arm.paper.unwrap_or_default()));
-    }
-    for column in &optional {
-        columns.store_some(column.key, |arm| mean(&column.values(arm)));
-    }
-    table
+#[derive(Clone, Debug, Default, PartialEq, clap::Args)]
+#[command(next_help_heading = "Table of results")]
+pub(crate) struct Choice {
+    /// Its columns, by their names in runs.csv [default: those of the paper's Table I]
+    #[arg(long, value_name = "NAME", value_delimiter = ',')]
+    columns: Vec<String>,
+    /// Give each mean with the standard deviation of the runs
+    #[arg(long)]
+    spread: bool,
 }
 
-fn cell(column: &Column, arm: &ArmRuns<'_>) -> String {
-    let ours = or_none(mean(&column.values(arm)), |mean| column.text(mean));
-    match column.published(&arm.arm.paper.unwrap_or_default()) {
-        Some(theirs) => {
-            // As printed in the paper: without zeros that say nothing.
-            let text = column.text(theirs);
-            let text = if text.contains('.') {
-                text.trim_end_matches('0').trim_end_matches('.')
-            } else {
-                &text
-            };
-            format!("{ours} ({text})")
-        }
-        None => ours,
+/// `results` has the chosen columns, and `further` has ours. The CSV file of `results` has both.
+pub(super) fn tables(
+    collected: &Collected<'_>,
+    choice: &Choice,
+) -> Result<[Table; 2], ExperimentError> {
+    let Collected { plan, searches, .. } = collected;
+    let papers = PAPERS.each_ref().map(Column::of_measure);
+    let others = OTHERS.each_ref().map(Column::of_measure);
+    let mut ours: Vec<Column> = OURS.iter().map(Column::of_measure).collect();
+    ours.extend(searches.triages().then(|| Column::of_measure(&Measure::DISTINCT)));
+    ours.extend(census::columns(searches));
+
+    let all = || papers.iter().chain(&ours).chain(&others);
+    let find = |name: &String| {
+        all().find(|it| it.key == name).ok_or_else(|| ExperimentError::NoColumn {
+            name: name.clone(),
+            columns: all().map(|it| it.key).collect::<Vec<_>>().join(", "),
+        })
+    };
+    let mut chosen: Vec<&Column> = choice.columns.iter().map(find).collect::<Result<_, _>>()?;
+    let unstored = others.iter().filter(|it| choice.columns.iter().any(|name| name == it.key));
+    if chosen.is_empty() {
+        chosen.extend(&papers);
     }
+
+    let mut results = show(Table::new(NAME, &plan.title, ""), collected, &chosen, choice.spread);
+    let (usual, optional) = ours.split_at(OURS.len());
+    store(&mut results, collected, papers.iter().chain(usual));
+    let mut columns = results.fill(&collected.arms);
+    for column in &papers {
+        columns.store_some(&format!("paper_{}", column.key), |arm| column.published(arm));
+    }
+    store(&mut results, collected, optional.iter().chain(unstored));
+
+    let further = Table::new("further", "Further measures of the searches", "");
+    let mut further = show(further, collected, &Vec::from_iter(&ours), choice.spread);
+    store(&mut further, collected, ours.iter());
+    Ok([results, further])
+}
+
+fn store<'a>(table: &mut Table, collected: &Collected<'_>, all: impl Iterator<Item = &'a Column>) {
+    let mut columns = table.fill(&collected.arms);
+    for column in all {
+        columns.store_some(column.key, |arm| mean(&column.values(arm)));
+    }
+}
+
+/// Adds what people read, with a note on just these columns.
+fn show(mut table: Table, collected: &Collected<'_>, shown: &[&Column], spread: bool) -> Table {
+    let arms = &collected.arms;
+    let mut columns = table.fill(arms);
+    columns.show("Method", |it| it.arm.label()).store("arm", |it| &it.arm.name);
+    columns.store("runs", |it| it.runs.len());
+
+    // The paper's table has no room for a column that says the same in each row.
+    let runs = if arms.iter().all(|it| it.runs.len() == arms[0].runs.len()) {
+        counted(arms[0].runs.len(), "run")
+    } else {
+        columns.show("Runs", |it| it.runs.len());
+        "the runs".to_owned()
+    };
+    for column in shown {
+        columns.show(&column.heading, |arm| render_cell(column, arm, spread));
+    }
+
+    let is_published = |it: &&Column| collected.arms.iter().any(|arm| it.published(arm).is_some());
+    let mut sentences = vec![format!(
+        "Means over {runs}{}{}.",
+        if spread { " ± their standard deviation" } else { "" },
+        if shown.iter().any(is_published) { "; the paper's values are in parentheses" } else { "" }
+    )];
+    sentences.extend(shown.iter().filter_map(|it| explain(it, collected)));
+    sentences.push(collected.finished() + ".");
+    sentences.dedup();
+    Table { note: sentences.join(" "), ..table }
+}
+
+fn explain(column: &Column, collected: &Collected<'_>) -> Option<String> {
+    let Collected { plan, searches, arms } = collected;
+    let has_paper = arms.iter().any(|arm| column.published(arm).is_some());
+    let of_paper = |limit| if has_paper { format!(" (the paper: {limit})") } else { String::new() };
+
+    let meaning = match column.key {
+        "total_lines" => "lines of the target that a whole search ran".to_owned(),
+        "mean_lines" => "lines that a script of the result set runs".to_owned(),
+        "mean_t_score" => {
+            let configs = arms.iter().filter_map(|it| searches.config(it.arm, plan.seed).ok());
+            let limit = format_duration(configs.map(|it| it.limit).max()?);
+            format!("Eq. 1, at a limit of at most {limit}{}", of_paper("5s"))
+        }
+        "timeouts" => {
+            let limit = format_duration(searches.measure_limit);
+            format!(
+                "scripts of the result set that the target does not answer in {limit}{}",
+                of_paper("40m")
+            )
+        }
+        "mean_complexity" => "Eq. 2".to_owned(),
+        "defects" => "timeouts that the reference answers in a tenth of their limit".to_owned(),
+        "core_seconds" => "all CPU time, with the runs that a search is not charged for".to_owned(),
+        "distinct" => "causes that the triage confirmed within its budget".to_owned(),
+        "causes_kept" => "defects among the result set's slow scripts".to_owned(),
+        "causes_found" => "defects among all slow scripts".to_owned(),
+        "timeouts_before" | "timeouts_after" => {
+            return Some("Other releases run the result set at the limit of the search.".into());
+        }
+        _ => return None,
+    };
+    Some(format!("{}: {meaning}.", column.heading.split(" (").next()?))
+}
+
+fn render_cell(column: &Column, arm: &ArmRuns<'_>, spread: bool) -> String {
+    let values = column.values(arm);
+    let text = |value| column.text(value);
+    let ours = if spread { with_spread(&values, text) } else { or_none(mean(&values), text) };
+    let Some(theirs) = column.published(arm).map(text) else { return ours };
+
+    // The paper prints no zeros that say nothing.
+    format!("{ours} ({})", theirs.trim_end_matches('0').trim_end_matches('.'))
 }

@@ -25,10 +25,16 @@ const SHARES: [Share; 2] = [
 pub(super) fn table(collected: &Collected<'_>) -> Table {
     let limit = format_duration(collected.searches.measure_limit);
     let title = "How much of the result sets the target solves (RQ1, Fig. 3)";
+    let has_paper =
+        collected.arms.iter().any(|it| it.arm.paper.is_some_and(|it| it.solved.is_some()));
+    let published = if has_paper {
+        "; the paper's values for Fig. 3 (within 40m) are in parentheses"
+    } else {
+        ""
+    };
     let note = format!(
         "Percentage of the result set that the target answers with sat or unsat within a second \
-         and within {limit} of CPU time. Means over the runs; the paper's values for Fig. 3 \
-         (within 40m) are in parentheses. {}.",
+         and within {limit} of CPU time. Means over the runs{published}. {}.",
         collected.finished()
     );
 

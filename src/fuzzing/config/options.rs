@@ -222,6 +222,12 @@ impl RunOptions {
         RunOptions { limit: Some(LIMIT), observe_limit: Some(OBSERVE_LIMIT), confirm, ..unless }
     }
 
+    /// These options, and where they leave a key open, the default of a user's new run.
+    pub(crate) fn with_defaults(self) -> Self {
+        let defaults = self.unless_told(self.default_variant());
+        self.or(defaults)
+    }
+
     /// The search of a user's new run that names none.
     pub(crate) fn default_variant(&self) -> Variant {
         // These steer `diverse`, and would have little effect on `work`. But `diverse` ignores

@@ -40,7 +40,9 @@ pub(crate) fn copy_search(from: &Path, to: &RunDirectory) -> Result<(), RecordEr
 /// The same for the defect store, its folders and the templates alone. A replay runs no solver, so
 /// it takes over what became of those.
 pub(crate) fn copy_candidates(from: &Path, to: &RunDirectory) -> Result<(), RecordError> {
-    replace(&[names::STORE, names::CANDIDATES, names::DEFECTS, names::TEMPLATES], from, to)
+    let taken =
+        [names::STORE, names::CANDIDATES, names::DEFECTS, names::TEMPLATES, names::CONFIRMED];
+    replace(&taken, from, to)
 }
 
 fn replace(names: &[&str], from: &Path, to: &RunDirectory) -> Result<(), RecordError> {

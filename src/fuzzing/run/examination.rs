@@ -9,8 +9,11 @@ use super::monitor::Doing;
 use super::running::{FuzzRun, Phase};
 use super::setup::{Examiner, Pace};
 use crate::defects::store::{self, Entry, Plan, Searched, Step, Store, Task};
+use crate::fuzzing::record::format::ConfirmedRow;
 use msf_smt::smtlib::printer::assertions_in_brief;
 use msf_support::pool::Priority;
+use msf_support::storage::names;
+use msf_support::storage::table::Table;
 
 /// Bringing `candidates/` up to date takes a pass over all of them, so it is done only so often.
 const FOLDER_INTERVAL: Duration = Duration::from_secs(2);
@@ -42,7 +45,18 @@ impl<'a> FuzzRun<'a> {
             return Ok(());
         }
         self.store.set(examiner.solvers.setting());
+        self.record_defects(examiner)?;
         self.write_folders(examiner)
+    }
+
+    fn record_defects(&self, examiner: Examiner<'_>) -> Result<(), FuzzRunError> {
+        if !examiner.confirms {
+            return Ok(());
+        }
+
+        let elapsed_seconds = (self.clock.spent().wall_seconds * 10.0).round() / 10.0;
+        let row = ConfirmedRow { elapsed_seconds, defects: self.store.defects().count() };
+        Ok(Table::open(&self.recorder.directory().path(names::CONFIRMED))?.append(&row)?)
     }
 
     /// Saves the store, and brings all its folders up to date.
@@ -208,6 +222,10 @@ impl<'a> FuzzRun<'a> {
         self.has_news = true;
 
         let defects = numbered_defects(&self.store);
+        if defects.len() != defects_before.len() {
+            self.record_defects(examiner)?;
+        }
+
         let changes_report = matches!(step, Step::Locate | Step::Generalise | Step::Explain);
         if examiner.confirms && (changes_report || defects != defects_before) {
             self.write_folders(examiner)?;

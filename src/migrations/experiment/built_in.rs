@@ -17,7 +17,6 @@ fn released_spec(path: &Path) -> Result<Option<Spec>, ExperimentError> {
     let mut spec = Spec::read(path)?;
     (spec.census, spec.settings.generator) = (None, None);
     spec.arm.retain(|arm| !new_arms.contains(&arm.name.as_str()));
-    spec.title = spec.title.replace("Ten ways", "Eight ways");
     Ok(Some(spec))
 }
 

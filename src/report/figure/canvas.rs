@@ -1,9 +1,8 @@
 //! A drawing in progress: `plotters` draws on it in tenths of figure units, and what it draws is
-//! kept as marks, which the writers of SVG and PNG read. Places are in figure units, from the upper
+//! kept as marks, which the writer of SVG reads. Places are in figure units, from the upper
 //! left corner.
 
 use std::cell::RefCell;
-use std::convert::Infallible;
 use std::rc::Rc;
 
 use plotters::coord::{CoordTranslate, Shift};
@@ -17,7 +16,8 @@ use plotters_backend::{
     FontTransform,
 };
 
-use super::letters::letters;
+use super::chart::LETTER;
+use super::letters::{LINE_SPACING, letters, wrap};
 use super::palette::Ink;
 pub(crate) use super::palette::{Shape, Stroke};
 
@@ -112,17 +112,17 @@ impl Recorder {
 }
 
 impl DrawingBackend for Recorder {
-    type ErrorType = Infallible;
+    type ErrorType = !;
 
     fn get_size(&self) -> (u32, u32) {
         self.size
     }
 
-    fn ensure_prepared(&mut self) -> Result<(), DrawingErrorKind<Infallible>> {
+    fn ensure_prepared(&mut self) -> Result<(), DrawingErrorKind<!>> {
         Ok(())
     }
 
-    fn present(&mut self) -> Result<(), DrawingErrorKind<Infallible>> {
+    fn present(&mut self) -> Result<(), DrawingErrorKind<!>> {
         Ok(())
     }
 
@@ -130,7 +130,7 @@ impl DrawingBackend for Recorder {
         &mut self,
         at: BackendCoord,
         colour: BackendColor,
-    ) -> Result<(), DrawingErrorKind<Infallible>> {
+    ) -> Result<(), DrawingErrorKind<!>> {
         self.keep(What::Disc { centre: at, radius: 1 }, colour);
         Ok(())
     }
@@ -140,7 +140,7 @@ impl DrawingBackend for Recorder {
         from: BackendCoord,
         to: BackendCoord,
         style: &S,
-    ) -> Result<(), DrawingErrorKind<Infallible>> {
+    ) -> Result<(), DrawingErrorKind<!>> {
         self.draw_path([from, to], style)
     }
 
@@ -148,7 +148,7 @@ impl DrawingBackend for Recorder {
         &mut self,
         path: I,
         style: &S,
-    ) -> Result<(), DrawingErrorKind<Infallible>> {
+    ) -> Result<(), DrawingErrorKind<!>> {
         let line = What::Line { points: path.into_iter().collect(), width: style.stroke_width() };
         self.keep(line, style.color());
         Ok(())
@@ -160,7 +160,7 @@ impl DrawingBackend for Recorder {
         radius: u32,
         style: &S,
         _fill: bool,
-    ) -> Result<(), DrawingErrorKind<Infallible>> {
+    ) -> Result<(), DrawingErrorKind<!>> {
         self.keep(What::Disc { centre, radius }, style.color());
         Ok(())
     }
@@ -169,7 +169,7 @@ impl DrawingBackend for Recorder {
         &mut self,
         corners: I,
         style: &S,
-    ) -> Result<(), DrawingErrorKind<Infallible>> {
+    ) -> Result<(), DrawingErrorKind<!>> {
         self.keep(What::Area { corners: corners.into_iter().collect() }, style.color());
         Ok(())
     }
@@ -180,7 +180,7 @@ impl DrawingBackend for Recorder {
         text: &str,
         style: &T,
         (x, y): BackendCoord,
-    ) -> Result<(), DrawingErrorKind<Infallible>> {
+    ) -> Result<(), DrawingErrorKind<!>> {
         if style.color().alpha == 0.0 {
             if let Some(mark) = self.marks.borrow_mut().last_mut() {
                 text.clone_into(&mut mark.title);
@@ -335,6 +335,16 @@ impl Canvas {
         ink: Ink,
     ) {
         self.write(place, text.into(), size, align, ink, FontTransform::None);
+    }
+
+    /// Writes a text in as many lines as the canvas's width needs, and returns the last base line.
+    pub(crate) fn paragraph(&self, (left, first): Point, text: &str) -> f64 {
+        let mut y = first - LINE_SPACING;
+        for line in wrap(text, LETTER, self.width - left) {
+            y += LINE_SPACING;
+            self.text((left, y), line, LETTER, Align::Start, Ink::Text);
+        }
+        y.max(first)
     }
 
     /// Writes a line of text that runs upwards, its middle at `place`.

@@ -7,15 +7,17 @@ use plotters::prelude::{Color, DrawingArea};
 use plotters::style::TextStyle;
 
 use super::canvas::{Align, Canvas, Drawing, Point, Recorder, STEPS, draw, draw_line, steps};
-use super::letters::letters;
 pub(crate) use super::letters::text_width;
+use super::letters::{LINE_SPACING, letters};
 use super::palette::{Ink, Shape, Stroke};
 use super::scale::Scale;
 
 /// The height of letters, figure units.
 pub(crate) const LETTER: f64 = 12.0;
-const SMALL: f64 = 11.0;
-const LEGEND_LINE: f64 = 18.0;
+/// The height of a chart without its legend, over its width.
+const ASPECT: f64 = 0.68;
+/// The room at the left edge of a plot.
+pub(crate) const MARGIN: f64 = 6.0;
 const SWATCH: f64 = 26.0;
 
 /// A rectangle of the canvas.
@@ -32,12 +34,24 @@ pub(crate) struct Frame {
 pub(crate) struct Axis {
     pub title: String,
     pub scale: Scale,
+    /// What stands at 0, 1, … in place of these numbers. Only a vertical axis has room for it.
+    pub names: Vec<String>,
 }
 
 impl Axis {
     /// An axis.
     pub(crate) fn new(title: impl Into<String>, scale: Scale) -> Self {
-        Axis { title: title.into(), scale }
+        Axis { title: title.into(), scale, names: Vec::new() }
+    }
+
+    /// The number of ticks, and what is written at a value.
+    fn labels(&self, count: usize) -> (usize, impl Fn(&f64) -> String) {
+        let number = self.scale.labels(count);
+        let label = move |value: &f64| match self.names.get(*value as usize) {
+            Some(name) => name.clone(),
+            None => number(value),
+        };
+        (if self.names.is_empty() { count } else { self.names.len() }, label)
     }
 }
 
@@ -86,33 +100,33 @@ impl std::fmt::Debug for Chart {
 }
 
 impl Chart {
-    /// A chart of a size in figure units, with its axes, grid and legend.
-    pub(crate) fn new((width, height): (f64, f64), x: &Axis, y: &Axis, legend: &[Entry]) -> Self {
-        Self::on(Canvas::new(width, height), x, y, legend)
-    }
+    /// A chart of a width in figure units, with its axes and grid. The legend adds to its height.
+    pub(crate) fn new(width: f64, x: &Axis, y: &Axis, legend: &[Entry]) -> Self {
+        let (of_x, x_label) = x.labels(if width > 530.0 { 8 } else { 5 });
+        let (of_y, y_label) = y.labels(5);
+        let labelled = y.scale.ticks(of_y).into_iter().filter(|it| !it.label.is_empty());
+        let widest = labelled.map(|it| text_width(&y_label(&it.value), LETTER)).fold(0.0, f64::max);
+        let left = 32.0 + widest.min(width / 2.0);
 
-    /// A chart that fills a canvas.
-    pub(crate) fn on(canvas: Canvas, x: &Axis, y: &Axis, legend: &[Entry]) -> Self {
-        let widest =
-            y.scale.ticks(5).iter().map(|tick| text_width(&tick.label, LETTER)).fold(0.0, f64::max);
-        let left = 34.0 + widest;
-        let top = draw_legend(&canvas, legend, left) + 12.0;
+        let mut canvas = Canvas::of_width(width);
+        let top = draw_legend(&canvas, legend) + 10.0;
+        canvas.height = (top + (ASPECT * width).max(text_width(&y.title, LETTER) + 40.0)).round();
+        let canvas = canvas.part((0.0, 0.0), (width, canvas.height));
+
         let ink = Ink::Text.colour();
         let text = TextStyle::from(letters(LETTER)).color(&ink);
         let mut builder = ChartBuilder::on(&canvas.area);
         builder
             .margin_top(steps(top))
-            .margin_right(steps(30.0))
-            .margin_bottom(steps(8.0))
+            .margin_right(steps(28.0))
+            .margin_bottom(steps(5.0))
             .margin_left(steps(5.0));
-        builder.x_label_area_size(steps(38.0)).y_label_area_size(steps(left - 5.0));
+        builder.x_label_area_size(steps(36.0)).y_label_area_size(steps(left - 5.0));
         let ranges = (x.scale, y.scale);
         // It fails only where the backend does, and a recorder takes everything.
         let Ok(mut chart) = builder.build_cartesian_2d(ranges.0, ranges.1) else {
             unreachable!("a recorder never fails")
         };
-        let (of_x, of_y) = ((if canvas.width > 530.0 { 8 } else { 5 }), 5);
-        let (x_label, y_label) = (x.scale.labels(of_x), y.scale.labels(of_y));
         chart
             .configure_mesh()
             .x_labels(of_x)
@@ -122,7 +136,7 @@ impl Chart {
             .x_desc(&x.title)
             .y_desc(&y.title)
             .label_style(text)
-            .axis_desc_style(TextStyle::from(letters(LETTER + 1.0)).color(&ink))
+            .axis_desc_style(TextStyle::from(letters(LETTER)).color(&ink))
             .bold_line_style(Ink::Grid.colour().stroke_width(10))
             .light_line_style(Ink::Grid.colour().mix(0.45).stroke_width(10))
             .axis_style(Ink::Text.colour().stroke_width(12))
@@ -168,7 +182,7 @@ impl Chart {
         let (place, top) = self.at((x, self.y.high));
         let (shift, align) =
             if self.x.share(x) > 0.5 { (-5.0, Align::End) } else { (5.0, Align::Start) };
-        self.canvas.text((place + shift, top + 12.0), label, SMALL, align, Ink::Muted);
+        self.canvas.text((place + shift, top + 12.0), label, LETTER, align, Ink::Muted);
     }
 
     /// Draws a horizontal line through the whole frame, with a label at its left end.
@@ -178,35 +192,33 @@ impl Chart {
         let (left, place) = self.at((self.x.low, y));
         let is_near_the_top = place - self.frame.top < 16.0;
         let shift = if is_near_the_top { 13.0 } else { -5.0 };
-        self.canvas.text((left + 6.0, place + shift), label, SMALL, Align::Start, Ink::Muted);
+        self.canvas.text((left + 6.0, place + shift), label, LETTER, Align::Start, Ink::Muted);
     }
 }
 
 /// Draws a legend in as many lines as it needs, and answers where it ends.
-pub(crate) fn draw_legend(canvas: &Canvas, entries: &[Entry], left: f64) -> f64 {
-    let (mut x, mut y) = (left, if entries.is_empty() { 0.0 } else { 14.0 });
+pub(crate) fn draw_legend(canvas: &Canvas, entries: &[Entry]) -> f64 {
+    let mut x = MARGIN;
+    let mut y = 10.0;
     for entry in entries {
-        let width = SWATCH + 6.0 + text_width(&entry.label, LETTER) + 16.0;
-        if x > left && x + width > canvas.width {
-            (x, y) = (left, y + LEGEND_LINE);
+        let width = SWATCH + 6.0 + text_width(&entry.label, LETTER);
+        if x > MARGIN && x + width > canvas.width {
+            x = MARGIN;
+            y += LINE_SPACING;
         }
+
         let middle = (x + SWATCH / 2.0, y);
         match &entry.swatch {
             Swatch::Line(stroke) => canvas.path(vec![(x, y), (x + SWATCH, y)], *stroke),
-            Swatch::Marker(shape, ink) => canvas.marker(middle, *shape, 5.0, *ink, ""),
+            Swatch::Marker(shape, ink) => canvas.marker(middle, *shape, 4.2, *ink, ""),
             Swatch::Dot(ink) => canvas.dot(middle, 2.5, *ink, 0.8),
             Swatch::Bar(ink, opacity) => {
                 canvas.bar((x + 6.0, y - 5.0), (x + SWATCH, y + 5.0), *ink, *opacity);
             }
         }
-        canvas.text(
-            (x + SWATCH + 6.0, y + 4.0),
-            entry.label.clone(),
-            LETTER,
-            Align::Start,
-            Ink::Text,
-        );
-        x += width;
+
+        y = canvas.paragraph((x + SWATCH + 6.0, y + 4.0), &entry.label) - 4.0;
+        x += width + 8.0;
     }
     if entries.is_empty() { 0.0 } else { y + 8.0 }
 }

@@ -17,8 +17,8 @@ impl<T: Copy> Columns<T> {
         Columns { items, data }
     }
 
-    pub(crate) fn store<V: Display>(mut self, key: &'static str, cell: impl Fn(T) -> V) -> Self {
-        self.data.columns.push(key);
+    pub(crate) fn store<V: Display>(mut self, key: &str, cell: impl Fn(T) -> V) -> Self {
+        self.data.columns.push(key.to_owned());
         for (row, &item) in self.data.rows.iter_mut().zip(&self.items) {
             row.push(cell(item).to_string());
         }
@@ -26,11 +26,7 @@ impl<T: Copy> Columns<T> {
     }
 
     /// Adds a column that is empty where there is no value.
-    pub(crate) fn store_some<V: Display>(
-        self,
-        key: &'static str,
-        cell: impl Fn(T) -> Option<V>,
-    ) -> Self {
+    pub(crate) fn store_some<V: Display>(self, key: &str, cell: impl Fn(T) -> Option<V>) -> Self {
         self.store(key, |item| cell(item).map(|it| it.to_string()).unwrap_or_default())
     }
 

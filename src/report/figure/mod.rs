@@ -3,10 +3,11 @@
 pub(crate) mod canvas;
 pub(crate) mod chart;
 mod columns;
+pub(crate) mod export;
 pub(crate) mod letters;
 pub(crate) mod palette;
-pub(crate) mod png;
 pub(crate) mod scale;
+pub(crate) mod size;
 pub(crate) mod space;
 pub(crate) mod svg;
 
@@ -18,9 +19,9 @@ use msf_support::spreadsheet;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Figure {
     /// Its name in file names and links: letters, digits and hyphens.
-    pub name: &'static str,
+    pub name: String,
     /// What it shows, in a few words.
-    pub title: &'static str,
+    pub title: String,
     /// What it shows, how that was computed, and how to read it.
     pub caption: String,
     /// The drawing, or a sentence that says why there is nothing to draw.
@@ -33,15 +34,15 @@ pub(crate) struct Figure {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Data {
     /// Names of the columns, with units.
-    pub columns: Vec<&'static str>,
+    pub columns: Vec<String>,
     /// The rows.
     pub rows: Vec<Vec<String>>,
 }
 
 impl Data {
     /// A table without rows.
-    pub(crate) fn new(columns: &[&'static str]) -> Self {
-        Data { columns: columns.to_vec(), rows: Vec::new() }
+    pub(crate) fn new(columns: &[&str]) -> Self {
+        Data { columns: columns.iter().map(|&it| it.to_owned()).collect(), rows: Vec::new() }
     }
 
     /// Adds a row.

@@ -142,6 +142,10 @@ pub(crate) enum Shape {
     Square,
     Triangle,
     Diamond,
+    Star,
+    /// A triangle, turned by so many quarters.
+    Turned(u8),
+    Spark,
     Pentagon,
     Cross,
 }
@@ -149,8 +153,21 @@ pub(crate) enum Shape {
 impl Shape {
     /// The shape of the series of this number.
     pub(crate) fn of_series(series: usize) -> Self {
-        const SHAPES: [Shape; 5] =
-            [Shape::Circle, Shape::Square, Shape::Triangle, Shape::Diamond, Shape::Pentagon];
+        use Shape::{Circle, Diamond, Pentagon, Spark, Square, Star, Triangle, Turned};
+
+        // Grey print has only these to tell the series apart.
+        const SHAPES: [Shape; SERIES_COLOURS] = [
+            Circle,
+            Square,
+            Triangle,
+            Diamond,
+            Star,
+            Turned(2),
+            Spark,
+            Turned(1),
+            Turned(3),
+            Pentagon,
+        ];
         // Where the colours begin again, the shapes shift by one.
         SHAPES[(series + series / SERIES_COLOURS) % SHAPES.len()]
     }
@@ -170,17 +187,10 @@ impl Shape {
             Shape::Triangle => ring(3, |_| 1.35, 0.0),
             Shape::Diamond => ring(4, |_| 1.3, 0.0),
             Shape::Pentagon => ring(5, |_| 1.15, 0.0),
-            // Two corners at the end of each arm, and one between each two arms.
-            Shape::Cross => (0..4)
-                .flat_map(|arm| {
-                    let angle = std::f64::consts::TAU * (0.125 + 0.25 * f64::from(arm));
-                    [(1.48, -0.17), (1.48, 0.17), (0.35, std::f64::consts::FRAC_PI_4)].map(
-                        |(radius, turn)| {
-                            (radius * (angle + turn).sin(), -radius * (angle + turn).cos())
-                        },
-                    )
-                })
-                .collect(),
+            Shape::Star => ring(10, |corner| if corner % 2 == 0 { 1.6 } else { 0.65 }, 0.0),
+            Shape::Turned(quarters) => ring(3, |_| 1.35, f64::from(quarters) / 4.0),
+            Shape::Spark => ring(8, |corner| if corner % 2 == 0 { 1.7 } else { 0.55 }, 0.0),
+            Shape::Cross => ring(8, |corner| if corner % 2 == 0 { 1.7 } else { 0.45 }, 0.125),
         }
     }
 }

@@ -6,8 +6,8 @@ use plotters::prelude::Color;
 use plotters::style::TextStyle;
 
 use super::canvas::{Align, Canvas, Drawing, Point, STEPS, draw_line, steps};
-use super::chart::{Entry, LETTER, draw_legend};
-use super::letters::letters;
+use super::chart::{Entry, LETTER, MARGIN, draw_legend};
+use super::letters::{LINE_SPACING, letters};
 use super::palette::{Ink, Shape, Stroke};
 use super::scale::{Layout, Scale};
 
@@ -30,13 +30,16 @@ pub(crate) struct SpacePoint {
 /// Draws the box with the titles of its axes and the points, the far ones first, each on a stem
 /// from the floor.
 pub(crate) fn draw(
-    size: (f64, f64),
+    width: f64,
     titles: [&str; 3],
     mut points: Vec<SpacePoint>,
     legend: &[Entry],
 ) -> Drawing {
-    let canvas = Canvas::new(size.0, size.1);
-    let top = draw_legend(&canvas, legend, 40.0);
+    let mut canvas = Canvas::of_width(width);
+    let top = draw_legend(&canvas, legend);
+    canvas.height = (top + 0.8 * width).round();
+    let canvas = canvas.part((0.0, 0.0), (width, canvas.height));
+
     let mut builder = ChartBuilder::on(&canvas.area);
     builder.margin_top(steps(top)).margin_bottom(steps(26.0));
     // It fails only where the backend does, and a recorder takes everything.
@@ -47,7 +50,7 @@ pub(crate) fn draw(
         (view.yaw, view.pitch, view.scale) = (YAW, PITCH, 0.84);
         view.into_matrix()
     });
-    let label = UNIT.labels(5);
+    let label = UNIT.labels(2);
     // Two axes meet in the nearest corner: its two labels are one text.
     chart
         .configure_axes()
@@ -56,9 +59,9 @@ pub(crate) fn draw(
         .light_grid_style(Ink::Grid.colour().mix(0.0))
         .max_light_lines(1)
         .tick_size(steps(5.0))
-        .x_labels(5)
-        .y_labels(5)
-        .z_labels(5)
+        .x_labels(2)
+        .y_labels(2)
+        .z_labels(2)
         .x_formatter(&|value| {
             if *value == 1.0 { "1.0\u{a0}\u{a0}\u{a0}0.0".into() } else { label(value) }
         })
@@ -77,14 +80,13 @@ pub(crate) fn draw(
     };
     let corners = [[0.0, 0.0, 1.0], [0.0; 3], [1.0, 0.0, 0.0], [1.0, 1.0, 0.0]];
     draw_line(plot, corners.map(place).into(), Stroke::solid(Ink::Text, 1.0));
-    let title = |at: [f64; 3], (right, down): Point, align: Align, title: &str| {
-        let (x, y) = seen(at);
-        canvas.text((x + right, y + down), title, LETTER + 1.0, align, Ink::Text);
-    };
-    title([0.5, 0.0, 0.0], (-40.0, 34.0), Align::End, titles[0]);
-    title([1.0, 0.5, 0.0], (40.0, 34.0), Align::Start, titles[1]);
+
+    let below = canvas.height - 8.0;
+    canvas.text((MARGIN, below - LINE_SPACING), titles[0], LETTER, Align::Start, Ink::Text);
+    canvas.text((width - MARGIN, below), titles[1], LETTER, Align::End, Ink::Text);
     let (x, y) = seen([0.0, 0.0, 0.5]);
-    canvas.text_upwards((x - 46.0, y), titles[2], LETTER + 1.0, Ink::Text);
+    canvas.text_upwards(((x - 40.0).max(LETTER), y), titles[2], LETTER, Ink::Text);
+
     let distance = |[x, y, _]: [f64; 3]| y * YAW.cos() - x * YAW.sin();
     points.sort_by(|one, other| distance(other.at).total_cmp(&distance(one.at)));
     for SpacePoint { at: [x, y, z], .. } in &points {
@@ -92,7 +94,7 @@ pub(crate) fn draw(
         draw_line(plot, vec![place([*x, *y, *z]), place([*x, *y, 0.0])], stem);
     }
     for SpacePoint { at, shape, ink, title } in &points {
-        canvas.marker(seen(*at), *shape, 5.0, *ink, title);
+        canvas.marker(seen(*at), *shape, 3.8, *ink, title);
     }
     canvas.finish()
 }

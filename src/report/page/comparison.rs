@@ -3,30 +3,24 @@
 use maud::{Markup, html};
 
 use super::table::{Cell, Table};
-use crate::experiments::ExperimentError;
-use crate::experiments::tables::{self, Tables};
-use crate::report::error::ReportError;
+use crate::experiments::tables;
 use crate::report::study::Study;
 
 /// The tables of all experiments that the study is about, the first of each open and the others
 /// folded.
-pub(super) fn render(study: &Study) -> Result<Markup, ReportError> {
-    Ok(html! {
-        @for experiment in &study.experiments {
-            @match Tables::of(&experiment.folder) {
-                Err(ExperimentError::NothingFinished { .. }) => {
-                    @let title = &experiment.folder.plan.title;
-                    p.missing { (title) ": no run is finished, so there are no tables." }
-                }
-                tables => {
-                    @for (index, table) in tables?.all.iter().enumerate() {
-                        @if index == 0 { div { h3 { (table.title) } (render_table(table)) } }
-                        @else { details.fold { summary { (table.title) } (render_table(table)) } }
-                    }
-                }
+pub(super) fn render(study: &Study, tables: &[Vec<tables::Table>]) -> Markup {
+    html! {
+        @for (experiment, tables) in study.experiments.iter().zip(tables) {
+            @if tables.is_empty() {
+                @let title = &experiment.folder.plan.title;
+                p.missing { (title) ": no run is finished, so there are no tables." }
+            }
+            @for (index, table) in tables.iter().enumerate() {
+                @if index == 0 { div { h3 { (table.title) } (render_table(table)) } }
+                @else { details.fold { summary { (table.title) } (render_table(table)) } }
             }
         }
-    })
+    }
 }
 
 fn render_table(own: &tables::Table) -> Markup {

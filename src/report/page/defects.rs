@@ -48,7 +48,7 @@ fn render_arm(arm: &Arm, study: &Study) -> Markup {
     html! {
         details.fold {
             summary {
-                b { (study.label(arm)) } ": "
+                b { (&arm.label) } ": "
                 // An experiment's triage confirms in its own folder, so "0 confirmed" would
                 // contradict the list above.
                 @if !is_triaged || !confirmed.is_empty() { (confirmed.len()) " confirmed, " }

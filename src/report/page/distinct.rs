@@ -156,7 +156,7 @@ fn render_growth(defect: &Reported<'_>, study: &Study) -> Markup {
     // The ids within a page must differ, and each run numbers its defects from 1.
     let run = study.runs().position(|run| std::ptr::eq(run, defect.run)).unwrap_or_default();
     let name = format!("growth-{run}-{}", defect.number);
-    svg::render(drawing, &name, figure.title, &figure.caption, Styles::OfThePage)
+    svg::render(drawing, &name, &figure.title, &figure.caption, Styles::OfThePage)
 }
 
 fn render_facts(cause: &[Reported<'_>]) -> Markup {

@@ -33,6 +33,7 @@ use super::plots::{self, Plots};
 use super::series::operator_yields;
 use super::study::{Run, Study};
 use crate::defects::decisions::Decisions;
+use crate::experiments::tables;
 use crate::fuzzing::record::format::Summary;
 use msf_support::number::counted;
 use table::{Cell, Table};
@@ -69,6 +70,7 @@ const SECTIONS_OF_TEMPLATES: [&str; 3] = ["defects", "candidates", "rerun"];
 pub(super) fn html(
     study: &Study,
     plots: &Plots,
+    tables: &[Vec<tables::Table>],
     folder: &Path,
     view: View<'_>,
 ) -> Result<String, ReportError> {
@@ -84,7 +86,7 @@ pub(super) fn html(
     let mut rendered = Vec::new();
     rendered.extend(history.map(|it| ("history", "History", history::render(&it))));
     for (name, title) in sections {
-        let content = render_section(name, study, &causes, plots, folder, view.decisions)?;
+        let content = render_section(name, study, &causes, plots, tables, folder, view.decisions)?;
         rendered.push((name, title, content));
     }
     Ok(render_page(&title(study), &rendered, view.reloads))
@@ -162,6 +164,7 @@ fn render_section(
     study: &Study,
     causes: &[Vec<Reported<'_>>],
     plots: &Plots,
+    tables: &[Vec<tables::Table>],
     folder: &Path,
     decisions: &Decisions,
 ) -> Result<Markup, ReportError> {
@@ -178,7 +181,7 @@ fn render_section(
             (render_note(&plots::pareto::source(study)))
         },
         "runs" => html! {
-            (comparison::render(study)?)
+            (comparison::render(study, tables))
             (verdict::render_totals(study, causes.len())?)
             (render_runs(study))
             (render_figures(&plots.cost))
@@ -186,7 +189,7 @@ fn render_section(
         "convergence" => html! {
             (render_figures(&plots.convergence))
             @if !plots.causes.is_empty() { (render_figures(&plots.causes)) }
-            @if !plots.population.is_empty() { (render_figures(&plots.population)) }
+            @if !plots.sweeps.is_empty() { (render_figures(&plots.sweeps)) }
         },
         "scatter" => html! {
             (render_figures(&plots.scatter))
@@ -217,22 +220,18 @@ fn render_figures(figures: &[Figure]) -> Markup {
 
 fn render_figure(Figure { name, title, caption, drawing, .. }: &Figure) -> Markup {
     let Ok(drawing) = drawing else { return html! {} };
-    let class = match drawing.width {
-        600.0.. => "wide-figure",
-        500.0..600.0 => "half-figure",
-        _ => "third-figure",
-    };
+    let style = format!("--width:{:.0}px", drawing.width);
 
     html! {
-        figure id=(name) class=(class) {
+        figure id=(name) style=(style) {
             h3 { (title) }
             (svg::render(drawing, name, title, caption, Styles::OfThePage))
             figcaption {
                 (caption) " "
                 span.files {
-                    a href={ "plots/" (name) ".svg" } { "SVG" } " "
-                    a href={ "plots/" (name) ".png" } { "PNG" } " "
-                    a href={ "plots/" (name) ".csv" } { "CSV" }
+                    @for kind in ["svg", "png", "pdf", "csv"] {
+                        " " a href={ "plots/" (name) "." (kind) } { (kind.to_uppercase()) }
+                    }
                 }
             }
         }
@@ -265,7 +264,7 @@ fn render_operators(study: &Study) -> Markup {
         yields.extend(operator_yields(arm.runs.iter()).into_iter().map(|row| (arm, row)));
     }
     let mut table = Table::of(&yields)
-        .column("arm", |(arm, _)| Cell::text(study.label(arm)))
+        .column("arm", |(arm, _)| Cell::text(&arm.label))
         .column("origin and operator", |(_, row)| Cell::text(&row.name))
         .column("offspring", |(_, row)| Cell::count(row.offspring as u64));
     for share in &SHARES {
@@ -291,7 +290,7 @@ fn render_runs(study: &Study) -> Markup {
     };
     Table::of(study.arms.iter().flat_map(|arm| arm.runs.iter().map(move |run| (arm, run))))
         .column("run", |(_, run)| Cell::text(&run.name))
-        .column("arm", |(arm, _)| Cell::text(study.label(arm)))
+        .column("arm", |(arm, _)| Cell::text(&arm.label))
         .column("variant", |(_, run)| Cell::text(run.variant()))
         .column("seed", |(_, run)| {
             Cell::number(&run.config.seed.to_string(), run.config.seed as f64)

@@ -314,7 +314,7 @@ fn warnings(study: &Study) -> Vec<String> {
         arm.runs.iter().map(|run| run.config.seed).collect::<BTreeSet<_>>().len() < arm.runs.len()
     });
     for arm in twice {
-        let label = study.label(arm);
+        let label = &arm.label;
         warnings.push(format!(
             "{label}: several runs have the same seed, so they are not independent repeats."
         ));
@@ -350,7 +350,7 @@ fn budget(run: &Run) -> String {
 /// What the paper's Table I compares, arm by arm.
 fn render_arms(study: &Study) -> Markup {
     let mut table = Table::of(&study.arms)
-        .column("arm", |arm| Cell::text(study.label(arm)))
+        .column("arm", |arm| Cell::text(&arm.label))
         .column("runs", |arm| Cell::count(arm.runs.len() as u64))
         .column("evaluations", spread(0, |run| Some(run.sums.count as f64)));
     if study.runs().any(|run| run.total_lines().is_some()) {

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use super::WIDE;
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::chart::{Entry, Frame, LETTER, Swatch, draw_legend};
 use crate::report::figure::palette::{Ink, Stroke};
@@ -19,24 +18,24 @@ const MOST_STEPS: usize = 100;
 const MOST_NAMED: usize = 7;
 /// Figure units: the height of a panel, that of its row, the room left of the first panel, and that
 /// between two.
-const PANEL: f64 = 64.0;
-const ROW: f64 = 106.0;
-const LEFT: f64 = 56.0;
-const GAP: f64 = 14.0;
+const PANEL: f64 = 36.0;
+const ROW: f64 = 70.0;
+const LEFT: f64 = 46.0;
+const GAP: f64 = 8.0;
 const OPACITY: f64 = 0.9;
 
 /// `None` unless a run has a census.
-pub(super) fn figure(study: &Study) -> Option<Figure> {
+pub(super) fn figure(study: &Study, width: f64) -> Option<Figure> {
     let arms: Vec<&Arm> = study.arms.iter().filter(|arm| counted(arm).next().is_some()).collect();
     (!arms.is_empty()).then(|| Figure {
-        name: "causes",
-        title: "Causes in the population",
+        name: "causes".into(),
+        title: "Causes in the population".into(),
         caption: format!(
             "Each panel is a run, up to {MOST_PANELS} for each search, and a script with several \
              causes is divided among them. The blank part is answered, is slow for the reference \
              too, or has no confirmed cause."
         ),
-        drawing: Ok(draw(study, &arms)),
+        drawing: Ok(draw(study, &arms, width)),
         data: data(&arms),
     })
 }
@@ -58,20 +57,20 @@ fn ranked(study: &Study) -> Vec<&str> {
     names
 }
 
-fn draw(study: &Study, arms: &[&Arm]) -> Drawing {
-    let (names, mut canvas) = (ranked(study), Canvas::of_width(WIDE.0));
+fn draw(study: &Study, arms: &[&Arm], whole: f64) -> Drawing {
+    let (names, mut canvas) = (ranked(study), Canvas::of_width(whole));
     let entry = |(rank, name): (usize, &&str)| Entry {
         swatch: Swatch::Bar(Ink::Series(rank), OPACITY),
         label: if rank < MOST_NAMED { name } else { "other causes" }.to_owned(),
     };
     let legend: Vec<Entry> = names.iter().take(MOST_NAMED + 1).enumerate().map(entry).collect();
-    let start = draw_legend(&canvas, &legend, LEFT) + 26.0;
-    canvas.height = start + ROW * arms.len() as f64;
+    let start = draw_legend(&canvas, &legend) + 22.0;
+    canvas.height = start + ROW * arms.len() as f64 + 4.0;
     let columns = arms.iter().map(|arm| counted(arm).count()).max().unwrap_or(1).min(MOST_PANELS);
-    let width = (WIDE.0 - LEFT) / columns as f64;
+    let width = (whole - LEFT) / columns as f64;
     for (row, arm) in arms.iter().enumerate() {
         let top = start + ROW * row as f64;
-        canvas.text((LEFT, top - 6.0), study.label(arm), LETTER, Align::Start, Ink::Text);
+        canvas.text((LEFT, top - 6.0), &arm.label, LETTER, Align::Start, Ink::Text);
         canvas.text((LEFT - 5.0, top + 8.0), "100", LETTER, Align::End, Ink::Muted);
         canvas.text((LEFT - 5.0, top + PANEL), "0", LETTER, Align::End, Ink::Muted);
         for (column, run) in counted(arm).take(columns).enumerate() {
@@ -84,9 +83,14 @@ fn draw(study: &Study, arms: &[&Arm]) -> Drawing {
             );
         }
     }
-    let below = (f64::midpoint(LEFT, WIDE.0), start + ROW * arms.len() as f64 - 8.0);
-    canvas.text(below, "generation [1]", LETTER + 1.0, Align::Middle, Ink::Text);
-    canvas.text_upwards((16.0, canvas.height / 2.0), "population [%]", LETTER + 1.0, Ink::Text);
+    let below = (f64::midpoint(LEFT, whole), start + ROW * arms.len() as f64 - 2.0);
+    canvas.text(below, "generation", LETTER, Align::Middle, Ink::Text);
+    canvas.text_upwards(
+        (14.0, f64::midpoint(start, canvas.height - 40.0)),
+        "population [%]",
+        LETTER,
+        Ink::Text,
+    );
     canvas.finish()
 }
 

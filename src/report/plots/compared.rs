@@ -1,6 +1,6 @@
 //! The times of a user's queries on two solvers: one against the other, and their distributions.
 
-use super::{HALF, LEAST, arm_stroke, line_entry};
+use super::{LEAST, arm_stroke, line_entry};
 use crate::defects::compare::{Compared, Pair, Row, Run, Verdict};
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
@@ -9,6 +9,8 @@ use crate::report::figure::scale::{Layout, Scale, short};
 use crate::report::figure::{Columns, Data, Figure};
 use crate::report::series::{cdf, cdf_line, thin};
 
+/// In figure units.
+const WIDTH: f64 = 520.0;
 /// Dots of unchanged queries that a plot holds.
 const MOST_DOTS: usize = 2000;
 
@@ -21,8 +23,8 @@ pub(in crate::report) fn figures(compared: &Compared) -> [Figure; 2] {
     };
 
     let scatter = Figure {
-        name: "scatter",
-        title: "Target against reference",
+        name: "scatter".into(),
+        title: "Target against reference".into(),
         caption: "Each point is a query. The target is slower above the diagonal, and an unsolved \
                   query lies on the dashed line of its solver's limit."
             .to_owned(),
@@ -30,8 +32,8 @@ pub(in crate::report) fn figures(compared: &Compared) -> [Figure; 2] {
         data: tabulate(compared, &scored),
     };
     let distribution = Figure {
-        name: "cdf",
-        title: "Distribution of solving times",
+        name: "cdf".into(),
+        title: "Distribution of solving times".into(),
         caption:
             "The share of the queries that each solver solves within a given time. The higher \
                   curve is the better one."
@@ -77,7 +79,7 @@ fn draw_scatter(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
     let legend: Vec<Entry> = Verdict::ALL.into_iter().filter_map(entry).collect();
     let x = Axis::new("CPU time of the reference [s]", scale);
     let y = Axis::new("CPU time of the target [s]", scale);
-    let chart = Chart::new(HALF, &x, &y, &legend);
+    let chart = Chart::new(WIDTH, &x, &y, &legend);
     chart.line(&[(scale.low, scale.low), (scale.high, scale.high)], Stroke::solid(Ink::Muted, 1.0));
     chart.vertical(limit, "");
     chart.horizontal(limit, &format!("limit {} s", short(limit)));
@@ -108,11 +110,11 @@ fn draw_scatter(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
 fn draw_cdf(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
     let limit = compared.limit_seconds;
     let x = Axis::new("CPU time [s]", scale_times(compared, scored));
-    let y = Axis::new("share solved [1]", Scale { layout: Layout::Linear, low: 0.0, high: 1.0 });
+    let y = Axis::new("share solved", Scale { layout: Layout::Linear, low: 0.0, high: 1.0 });
     let solvers = compared.scores.both().map(|it| &*it.solver).map(compared.make_path_remover());
     let legend = [0, 1].map(|side| line_entry(side, &solvers[side]));
 
-    let chart = Chart::new(HALF, &x, &y, &legend);
+    let chart = Chart::new(WIDTH, &x, &y, &legend);
     chart.vertical(limit, "");
     for side in [0, 1] {
         let solved = scored.iter().filter_map(|(_, times)| *times.both()[side]);

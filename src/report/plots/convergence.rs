@@ -1,6 +1,6 @@
 //! The search's progress (the paper's Fig. 4, and the same against what it cost).
 
-use super::{HALF, WIDE, arm_stroke, line_entry};
+use super::{arm_stroke, line_entry};
 use crate::experiments::Discovery;
 use crate::fuzzing::record::format::{BlocksRow, GenerationRow};
 use crate::report::figure::canvas::Drawing;
@@ -25,6 +25,13 @@ enum Of {
     Run(fn(&Run) -> Steps),
 }
 
+#[derive(Clone, Copy, PartialEq)]
+enum Against {
+    SolverTime,
+    Generations,
+    ElapsedTime,
+}
+
 /// A quantity that grows in a search.
 struct Quantity {
     name: &'static str,
@@ -32,13 +39,16 @@ struct Quantity {
     axis: &'static str,
     meaning: &'static str,
     of: Of,
-    /// Whether it is shown against generations, instead of solver time.
-    by_generation: bool,
+    against: Against,
     /// Whether its axis begins at zero, because zero means something that is near.
     from_zero: bool,
 }
 
 impl Quantity {
+    fn is_by_generation(&self) -> bool {
+        self.against == Against::Generations
+    }
+
     /// Whether only runs with an instrumented target have it.
     fn needs_coverage(&self) -> bool {
         self.axis.contains("lines")
@@ -55,7 +65,7 @@ const QUANTITIES: [Quantity; 5] = [
         meaning: "The t-score grows with the target's time beyond the reference's, up to twice \
                   the limit (Eq. 1).",
         of: Of::Generation(|row| row.mean_t_score),
-        by_generation: false,
+        against: Against::SolverTime,
         from_zero: true,
     },
     Quantity {
@@ -64,7 +74,7 @@ const QUANTITIES: [Quantity; 5] = [
         axis: "lines covered by the run [lines]",
         meaning: "Lines of the target that any script of the run executed.",
         of: Of::Generation(|row| row.total_lines as f64),
-        by_generation: false,
+        against: Against::SolverTime,
         from_zero: false,
     },
     Quantity {
@@ -74,7 +84,7 @@ const QUANTITIES: [Quantity; 5] = [
         meaning: "The volume that the population dominates in the three objectives; a larger one \
                   means a better front.",
         of: Of::Generation(|row| row.hypervolume),
-        by_generation: false,
+        against: Against::SolverTime,
         from_zero: false,
     },
     Quantity {
@@ -84,7 +94,7 @@ const QUANTITIES: [Quantity; 5] = [
         meaning: "Scripts of the population that the target did not answer within the search \
                   limit.",
         of: Of::Generation(|row| row.timeouts as f64),
-        by_generation: false,
+        against: Against::SolverTime,
         from_zero: true,
     },
     Quantity {
@@ -94,7 +104,7 @@ const QUANTITIES: [Quantity; 5] = [
         meaning: "The population's mean t-score by generation, as in the paper's Fig. 4; \
                   generations differ in cost.",
         of: Of::Generation(|row| row.mean_t_score),
-        by_generation: true,
+        against: Against::Generations,
         from_zero: true,
     },
 ];
@@ -106,18 +116,29 @@ const RATE: Quantity = Quantity {
     meaning: "The slope is the rate of evaluations, which falls as the search breeds slower \
               scripts.",
     of: Of::Generation(|row| row.total_evaluations as f64),
-    by_generation: false,
+    against: Against::SolverTime,
     from_zero: true,
 };
 
 const DISCOVERY: Quantity = Quantity {
     name: "discovery",
-    title: "Distinct confirmed defects",
-    axis: "distinct confirmed defects [count]",
+    title: "Defects that the triage confirmed",
+    axis: "defects [count]",
     meaning: "Each defect that the triage confirmed counts from the evaluation of its first \
               script.",
     of: Of::Run(|run| run.discovery.as_ref().map_or_else(Steps::new, steps_of)),
-    by_generation: false,
+    against: Against::SolverTime,
+    from_zero: true,
+};
+
+const CONFIRMED: Quantity = Quantity {
+    name: "confirmed",
+    title: "Defects over time",
+    axis: "defects [count]",
+    meaning: "The different causes that a run had confirmed by then; while the curve rises, a \
+              longer run would find more.",
+    of: Of::Run(|run| run.confirmed.as_ref().map_or_else(Steps::new, steps_of)),
+    against: Against::ElapsedTime,
     from_zero: true,
 };
 
@@ -148,7 +169,15 @@ const fn reach(
 ) -> Quantity {
     let meaning = "Machine code that any script of the run executed; while the curve rises, a \
                    longer run would test more.";
-    Quantity { name, title, axis, meaning, of: Of::Run(of), by_generation: false, from_zero: true }
+    Quantity {
+        name,
+        title,
+        axis,
+        meaning,
+        of: Of::Run(of),
+        against: Against::SolverTime,
+        from_zero: true,
+    }
 }
 
 fn reached(run: &Run, count: fn(&BlocksRow) -> Option<u64>) -> Steps {
@@ -167,33 +196,31 @@ fn steps_of(discovery: &Discovery) -> Steps {
 }
 
 /// How many evaluations the solver time paid for.
-pub(super) fn rate_figure(study: &Study) -> Figure {
-    figure(study, &RATE)
+pub(super) fn rate_figure(study: &Study, width: f64) -> Figure {
+    figure(study, &RATE, width)
 }
 
 /// The figures.
-pub(super) fn figures(study: &Study) -> Vec<Figure> {
+pub(super) fn figures(study: &Study, width: f64) -> Vec<Figure> {
     let counts = study.runs().any(|run| run.total_lines().is_some() || run.generations.is_empty());
     // Where nothing counted lines there is nothing to say of them.
     let is_told = |quantity: &&Quantity| counts || !quantity.needs_coverage();
-    let discovery = study.runs().any(|run| run.discovery.is_some()).then_some(&DISCOVERY);
     let is_measured = |it: &&Quantity| {
         matches!(
             it.of,
             Of::Run(of) if study.runs().any(|run| !of(run).is_empty())
         )
     };
-    let reach = REACH.iter().filter(is_measured);
+    let reach = REACH.iter().chain([&DISCOVERY, &CONFIRMED]).filter(is_measured);
     QUANTITIES
         .iter()
         .filter(is_told)
         .chain(reach)
-        .chain(discovery)
-        .map(|quantity| figure(study, quantity))
+        .map(|quantity| figure(study, quantity, width))
         .collect()
 }
 
-fn figure(study: &Study, quantity: &Quantity) -> Figure {
+fn figure(study: &Study, quantity: &Quantity, width: f64) -> Figure {
     let repeats = study.arms.iter().map(|arm| arm.runs.len()).max().unwrap_or(0);
     let several = study.arms.iter().any(|arm| (2..4).contains(&arm.runs.len()));
     let what = match (repeats, several) {
@@ -208,14 +235,14 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
     let curves = curves(study, quantity);
     let empty = curves.iter().all(Vec::is_empty);
     Figure {
-        name: quantity.name,
-        title: quantity.title,
+        name: quantity.name.into(),
+        title: quantity.title.into(),
         caption: format!("{} {what}.", quantity.meaning),
         drawing: if empty {
             Err("No generation is complete yet: the first is recorded when generation 0 ends."
                 .into())
         } else {
-            Ok(draw(study, quantity, &curves))
+            Ok(draw(study, quantity, &curves, width))
         },
         data: data(study, &curves),
     }
@@ -223,7 +250,7 @@ fn figure(study: &Study, quantity: &Quantity) -> Figure {
 
 fn of_each_run(arm: &Arm, quantity: &Quantity) -> Vec<Steps> {
     let place = |row: &GenerationRow| {
-        if quantity.by_generation { f64::from(row.generation) } else { row.charged_seconds }
+        if quantity.is_by_generation() { f64::from(row.generation) } else { row.charged_seconds }
     };
     let curve = |run: &Run| match quantity.of {
         // Its records have 0 lines in every generation.
@@ -231,7 +258,7 @@ fn of_each_run(arm: &Arm, quantity: &Quantity) -> Vec<Steps> {
         Of::Generation(of) => run.generations.iter().map(|row| (place(row), of(row))).collect(),
         Of::Run(of) => of(run),
     };
-    if quantity.by_generation {
+    if quantity.is_by_generation() {
         comparable(arm.runs.iter().map(|run| (curve(run), run.is_finished())).collect())
     } else {
         arm.runs.iter().map(curve).collect()
@@ -256,11 +283,11 @@ fn curves(study: &Study, quantity: &Quantity) -> Vec<Vec<Band>> {
         .filter_map(|curve| curve.last())
         .map(|last| last.0)
         .fold(0.0, f64::max);
-    let steps = if quantity.by_generation { end as u32 } else { GRID };
+    let steps = if quantity.is_by_generation() { end as u32 } else { GRID };
     let mut grid: Vec<f64> =
         (0..=steps).map(|step| end * f64::from(step) / f64::from(steps.max(1))).collect();
     // A single run's own steps are exact.
-    if !quantity.by_generation && curves.iter().all(|arm| arm.len() == 1) {
+    if !quantity.is_by_generation() && curves.iter().all(|arm| arm.len() == 1) {
         grid.extend(curves.iter().flatten().flatten().map(|(place, _)| *place));
         grid.sort_by(f64::total_cmp);
         grid.dedup();
@@ -268,17 +295,21 @@ fn curves(study: &Study, quantity: &Quantity) -> Vec<Vec<Band>> {
 
     // The runs with the slowest scripts have the fewest generations, so the median of the remaining
     // runs would show a false decline.
-    let middle = if quantity.by_generation { band_of_all } else { band };
+    let middle = if quantity.is_by_generation() { band_of_all } else { band };
     curves.iter().map(|arm| middle(arm, &grid)).collect()
 }
 
 /// The title and scale of the horizontal axis, and what it adds to each place. StringFuzz can have
 /// a hundred times the generations of other searches. The axis is then logarithmic, and counts from
 /// 1 because it has no 0.
-fn horizontal(by_generation: bool, ends: &[f64]) -> (&'static str, Scale, f64) {
+fn horizontal(against: Against, ends: &[f64]) -> (&'static str, Scale, f64) {
     let last = ends.iter().copied().fold(0.0, f64::max);
-    if !by_generation {
-        (COST, Scale::linear_up_to([last]), 0.0)
+    if against != Against::Generations {
+        (
+            if against == Against::SolverTime { COST } else { "elapsed time [s]" },
+            Scale::linear_up_to([last]),
+            0.0,
+        )
     } else if ends.iter().any(|end| end + 1.0 < LEAST_WIDTH * last) {
         ("generation + 1 [count, logarithmic]", Scale::logarithmic([1.0, last + 1.0]), 1.0)
     } else {
@@ -286,13 +317,13 @@ fn horizontal(by_generation: bool, ends: &[f64]) -> (&'static str, Scale, f64) {
     }
 }
 
-fn draw(study: &Study, quantity: &Quantity, curves: &[Vec<Band>]) -> Drawing {
+fn draw(study: &Study, quantity: &Quantity, curves: &[Vec<Band>], width: f64) -> Drawing {
     let ends: Vec<f64> =
         curves.iter().filter_map(|curve| curve.last()).map(|band| band.place).collect();
-    let (x_title, x_scale, offset) = horizontal(quantity.by_generation, &ends);
+    let (x_title, x_scale, offset) = horizontal(quantity.against, &ends);
     let x = Axis::new(x_title, x_scale);
     let points = |curve: &[Band], of: fn(&Band) -> f64| -> Vec<(f64, f64)> {
-        steps(curve, of, quantity.by_generation)
+        steps(curve, of, quantity.is_by_generation())
             .into_iter()
             .map(|(place, value)| (place + offset, value))
             .collect()
@@ -304,9 +335,8 @@ fn draw(study: &Study, quantity: &Quantity, curves: &[Vec<Band>]) -> Drawing {
     );
     let drawn = || curves.iter().enumerate().filter(|(_, curve)| !curve.is_empty());
     let legend: Vec<Entry> =
-        drawn().map(|(arm, _)| line_entry(arm, study.label(&study.arms[arm]))).collect();
-    let size = if quantity.by_generation { WIDE } else { HALF };
-    let chart = Chart::new(size, &x, &y, &legend);
+        drawn().map(|(arm, _)| line_entry(arm, &study.arms[arm].label)).collect();
+    let chart = Chart::new(width, &x, &y, &legend);
     for (arm, curve) in drawn().filter(|(arm, _)| study.arms[*arm].runs.len() > 1) {
         let upper = points(curve, |band| band.high);
         let lower = points(curve, |band| band.low).into_iter().rev();
@@ -350,14 +380,17 @@ mod tests {
 
     #[test]
     fn a_short_search_stays_readable_beside_one_with_many_generations() {
-        let (_, scale, offset) = horizontal(true, &[12.0, 1600.0]);
+        let (_, scale, offset) = horizontal(Against::Generations, &[12.0, 1600.0]);
         let [first, short, long] = [0.0, 12.0, 1600.0].map(|place| scale.share(place + offset));
         assert!(first >= 0.0 && short - first > 0.3 && long <= 1.0, "{first} {short} {long}");
         assert_eq!(
-            horizontal(true, &[12.0, 60.0]),
+            horizontal(Against::Generations, &[12.0, 60.0]),
             ("generation [count]", Scale::linear_up_to([60.0]), 0.0)
         );
-        assert_eq!(horizontal(false, &[12.0, 1600.0]), (COST, Scale::linear_up_to([1600.0]), 0.0));
+        assert_eq!(
+            horizontal(Against::SolverTime, &[12.0, 1600.0]),
+            (COST, Scale::linear_up_to([1600.0]), 0.0)
+        );
     }
 
     #[test]

@@ -4,14 +4,14 @@ use super::{LEAST, marker_entry};
 use crate::defects::growth::{Measured, Point};
 use crate::defects::reports::growth::GrowthReport;
 use crate::defects::reports::names::with_short_names;
-use crate::report::figure::canvas::{Canvas, Drawing};
+use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart};
 use crate::report::figure::palette::{Ink, Shape, Stroke, dash};
 use crate::report::figure::scale::{Scale, short};
 use crate::report::figure::{Columns, Data, Figure};
 
 /// In figure units.
-const SIZE: (f64, f64) = (430.0, 320.0);
+const WIDTH: f64 = 430.0;
 const RADIUS: f64 = 4.5;
 /// Half the size of the paper inside an open marker.
 const HOLE: f64 = 2.6;
@@ -24,8 +24,8 @@ pub(in crate::report) fn figure(growth: &GrowthReport, solvers: [&str; 2]) -> Fi
     let [target, reference] = solvers.map(|name| with_short_names(name, &solvers));
 
     Figure {
-        name: "growth",
-        title: "Growth of time with size",
+        name: "growth".into(),
+        title: "Growth of time with size".into(),
         caption: format!(
             "CPU time of {target} and {reference} on one template; the dashed line marks \
              reduced.smt2. Open symbols ran out of time or memory."
@@ -47,8 +47,7 @@ fn draw(growth: &GrowthReport, solvers: [(&str, RunOf); 2]) -> Drawing {
     let y = Axis::new("CPU time [s]", Scale::logarithmic(times.chain([top])));
     let legend = solvers.iter().enumerate().map(|(number, (name, _))| marker_entry(number, name));
 
-    let canvas = Canvas::new(SIZE.0, SIZE.1);
-    let chart = Chart::on(canvas.part((0.0, 0.0), SIZE), &x, &y, &legend.collect::<Vec<_>>());
+    let chart = Chart::new(WIDTH, &x, &y, &legend.collect::<Vec<_>>());
     chart.vertical(growth.size.into(), "the script");
 
     for (number, (name, run_of)) in solvers.iter().enumerate() {
@@ -70,7 +69,7 @@ fn draw(growth: &GrowthReport, solvers: [(&str, RunOf); 2]) -> Drawing {
             }
         }
     }
-    canvas.finish()
+    chart.finish()
 }
 
 fn list_runs(growth: &GrowthReport) -> Data {
@@ -105,7 +104,7 @@ mod tests {
 
         let figure = figure(&serde_json::from_value(stored).expect("a law"), ["slow", "fast"]);
         let drawing = figure.drawing.as_ref().expect("points");
-        let svg = write(drawing, figure.name, figure.title, &figure.caption, Styles::Own);
+        let svg = write(drawing, &figure.name, &figure.title, &figure.caption, Styles::Own);
 
         roxmltree::Document::parse(&svg).expect("well-formed");
         assert_eq!(svg.matches("f-paper\" cx").count(), 1);

@@ -21,8 +21,8 @@ const OPACITIES: (f64, f64) = (0.08, 0.85);
 /// answer is crossed.
 pub(in crate::report) fn heat_map(matrix: &Matrix) -> Figure {
     Figure {
-        name: "matrix",
-        title: "Scripts on solvers",
+        name: "matrix".into(),
+        title: "Scripts on solvers".into(),
         caption: format!(
             "CPU time of each solver on each script, shown by the cell's shade on a logarithmic \
              scale from {LEAST_SECONDS} s to the limit of {} s. Each cell gives the time of the \

@@ -8,10 +8,10 @@ pub(super) mod growth;
 pub(super) mod heat_map;
 pub(super) mod operators;
 pub(super) mod pareto;
-mod population;
 pub(super) mod releases;
 pub(super) mod scatter;
 pub(super) mod solved;
+mod sweep;
 
 use super::figure::Figure;
 use super::figure::chart::{Entry, Swatch};
@@ -20,12 +20,6 @@ use super::figure::scale::short;
 use super::study::Study;
 use msf_support::number::counted;
 
-/// Size of a plot over the page's whole width, figure units.
-const WIDE: (f64, f64) = (760.0, 430.0);
-/// Size of one of two plots beside each other, figure units.
-const HALF: (f64, f64) = (560.0, 380.0);
-/// Size of one of three plots beside each other, figure units.
-const THIRD: (f64, f64) = (430.0, 350.0);
 /// Times below this are drawn at it, CPU seconds: the clock does not tell them apart.
 const LEAST: f64 = 0.001;
 
@@ -40,8 +34,8 @@ pub(super) struct Plots {
     pub(super) convergence: Vec<Figure>,
     /// Which causes fill the population.
     pub(super) causes: Vec<Figure>,
-    /// What population sizes change.
-    pub(super) population: Vec<Figure>,
+    /// What each swept setting changes.
+    pub(super) sweeps: Vec<Figure>,
     /// Target against reference: the scatter plot and the cactus plot.
     pub(super) scatter: Vec<Figure>,
     /// What operators came to.
@@ -51,34 +45,26 @@ pub(super) struct Plots {
 }
 
 impl Plots {
-    /// Draws them.
-    pub(super) fn of(study: &Study) -> Self {
-        let [in_space, projections @ ..] = pareto::figures(study);
+    /// Draws them, at a width in figure units.
+    pub(super) fn of(study: &Study, width: f64) -> Self {
+        let [in_space, projections @ ..] = pareto::figures(study, width);
         Plots {
-            leading: vec![in_space, solved::cdf_figure(study)],
+            leading: vec![in_space, solved::cdf_figure(study, width)],
             projections: projections.into(),
-            convergence: convergence::figures(study),
-            causes: causes::figure(study).into_iter().collect(),
-            population: population::figures(study),
-            scatter: vec![scatter::figure(study), solved::cactus_figure(study)],
-            operators: vec![operators::figure(study)],
-            cost: vec![cost::time_figure(study), convergence::rate_figure(study)],
+            convergence: convergence::figures(study, width),
+            causes: causes::figure(study, width).into_iter().collect(),
+            sweeps: sweep::figures(study, width),
+            scatter: vec![scatter::figure(study, width), solved::cactus_figure(study, width)],
+            operators: vec![operators::figure(study, width)],
+            cost: vec![cost::time_figure(study, width), convergence::rate_figure(study, width)],
         }
     }
 
     /// All of them, in order.
     pub(super) fn all(&self) -> impl Iterator<Item = &Figure> {
-        let Plots {
-            leading,
-            projections,
-            convergence,
-            causes,
-            population,
-            scatter,
-            operators,
-            cost,
-        } = self;
-        [leading, projections, convergence, causes, population, scatter, operators, cost]
+        let Plots { leading, projections, convergence, causes, sweeps, scatter, operators, cost } =
+            self;
+        [leading, projections, convergence, causes, sweeps, scatter, operators, cost]
             .into_iter()
             .flatten()
     }
@@ -106,7 +92,7 @@ fn pooled(study: &Study) -> String {
     let arms: Vec<String> = study
         .arms
         .iter()
-        .map(|arm| format!("{} of {}", counted(arm.runs.len(), "run"), study.label(arm)))
+        .map(|arm| format!("{} of {}", counted(arm.runs.len(), "run"), arm.label))
         .collect();
     arms.join("; ")
 }

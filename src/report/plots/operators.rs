@@ -2,8 +2,8 @@
 
 use super::marker_entry;
 use crate::report::figure::canvas::{Align, Canvas, Drawing, Point};
-use crate::report::figure::chart::{Entry, LETTER, draw_legend};
-use crate::report::figure::letters::text_width;
+use crate::report::figure::chart::{Entry, LETTER, MARGIN, draw_legend};
+use crate::report::figure::letters::{LINE_SPACING, wrap};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::{Scale, grouped};
 use crate::report::figure::{Columns, Data, Figure};
@@ -11,9 +11,11 @@ use crate::report::series::{OperatorYield, operator_yields, wilson};
 use crate::report::study::Study;
 use msf_support::number::counted;
 
-const WIDTH: f64 = 860.0;
 /// Between two panels, figure units.
-const GAP: f64 = 26.0;
+const GAP: f64 = 24.0;
+/// The room for an operator's name above its marks, and for the mark of each arm.
+const NAME: f64 = 18.0;
+const MARK: f64 = 8.0;
 
 /// What is counted: its title, how many did it, and of how many.
 pub(in crate::report) struct Share {
@@ -47,13 +49,13 @@ fn by_arm(study: &Study) -> Vec<Vec<OperatorYield>> {
 }
 
 /// The figure.
-pub(super) fn figure(study: &Study) -> Figure {
+pub(super) fn figure(study: &Study, width: f64) -> Figure {
     let yields = by_arm(study);
     let rows = operator_yields(study.runs());
     let evaluations: usize = rows.iter().map(|row| row.offspring).sum();
     Figure {
-        name: "operators",
-        title: "Outcomes of each operator's offspring",
+        name: "operators".into(),
+        title: "Outcomes of each operator's offspring".into(),
         caption: format!(
             "The shares of each operator's offspring that the target accepts, that enter the next \
              population, that have a higher t-score than their parents, and that become \
@@ -63,44 +65,39 @@ pub(super) fn figure(study: &Study) -> Figure {
         drawing: if rows.is_empty() {
             Err("Nothing was evaluated yet.".into())
         } else {
-            Ok(draw(study, &rows, &yields))
+            Ok(draw(study, &rows, &yields, width))
         },
         data: data(study, &yields),
     }
 }
 
-fn draw(study: &Study, rows: &[OperatorYield], yields: &[Vec<OperatorYield>]) -> Drawing {
-    let arms = study.arms.len();
-    let height = 14.0 + 10.0 * arms as f64;
-    let labels = rows.iter().map(|row| text_width(&row.name, LETTER)).fold(0.0, f64::max) + 16.0;
-    let mut canvas = Canvas::of_width(WIDTH);
-    let legend: Vec<Entry> = if study.compares() {
-        study
-            .arms
-            .iter()
-            .enumerate()
-            .map(|(number, arm)| marker_entry(number, study.label(arm)))
-            .collect()
-    } else {
-        Vec::new()
-    };
-    let top = draw_legend(&canvas, &legend, labels) + 26.0;
+fn draw(
+    study: &Study,
+    rows: &[OperatorYield],
+    yields: &[Vec<OperatorYield>],
+    width: f64,
+) -> Drawing {
+    let mut canvas = Canvas::of_width(width);
+    let arms = study.arms.iter().enumerate().filter(|_| study.compares());
+    let legend: Vec<Entry> = arms.map(|(at, arm)| marker_entry(at, &arm.label)).collect();
+    let top = draw_legend(&canvas, &legend) + 2.0 * LINE_SPACING + 6.0;
+    let height = NAME + MARK * study.arms.len() as f64 + 2.0;
     let bottom = top + height * rows.len() as f64;
-    canvas.height = bottom + 46.0;
-    let width = (WIDTH - labels - 18.0 - GAP * (SHARES.len() - 1) as f64) / SHARES.len() as f64;
-    for (number, row) in rows.iter().enumerate() {
-        let y = top + height * (number as f64 + 0.5);
-        let edge = top + height * number as f64;
-        canvas.path(
-            vec![(8.0, edge), (WIDTH - 18.0, edge)],
-            Stroke { opacity: 0.6, ..Stroke::solid(Ink::Grid, 1.0) },
-        );
-        canvas.text((labels - 10.0, y + 4.0), row.name.clone(), LETTER, Align::End, Ink::Text);
-    }
+    canvas.height = bottom + 38.0;
+
+    let step = (width - MARGIN + GAP / 2.0) / SHARES.len() as f64;
     for (number, share) in SHARES.iter().enumerate() {
-        let left = labels + (width + GAP) * number as f64;
-        draw_panel(&canvas, (left, top), (left + width, bottom), share, rows, yields);
+        let left = MARGIN + step * number as f64;
+        draw_panel(&canvas, (left, top), (left + step - GAP, bottom), share, rows, yields);
     }
+
+    for (number, row) in rows.iter().enumerate() {
+        let y = top + height * number as f64;
+        canvas.bar((0.0, y), (width, y + NAME - 2.0), Ink::Paper, 1.0);
+        canvas.path(vec![(MARGIN, y), (width - MARGIN, y)], Stroke::solid(Ink::Grid, 1.0));
+        canvas.text((MARGIN, y + 13.0), &row.name, LETTER, Align::Start, Ink::Text);
+    }
+    canvas.text((width / 2.0, bottom + 32.0), "of offspring [%]", LETTER, Align::Middle, Ink::Text);
     canvas.finish()
 }
 
@@ -124,61 +121,32 @@ fn draw_panel(
         yields.iter().flatten().filter_map(part).map(|[share, ..]| share).fold(1.0, f64::max);
     let scale = Scale::linear([0.0, (1.6 * most).min(100.0)]);
     let place = |percent: f64| left + scale.share(percent.min(scale.high)) * (right - left);
-    canvas.text(
-        (f64::midpoint(left, right), top - 10.0),
-        share.title,
-        LETTER + 1.0,
-        Align::Middle,
-        Ink::Text,
-    );
-    for tick in scale.ticks(3) {
+
+    let mut y = top - 6.0;
+    for line in wrap(share.title, LETTER, right - left + GAP).into_iter().rev() {
+        canvas.text((left, y), line, LETTER, Align::Start, Ink::Text);
+        y -= LINE_SPACING;
+    }
+    for tick in scale.ticks(2) {
         let x = place(tick.value);
         canvas.path(vec![(x, top), (x, bottom)], Stroke::solid(Ink::Grid, 1.0));
         canvas.text((x, bottom + 16.0), tick.label, LETTER, Align::Middle, Ink::Text);
     }
     canvas.path(vec![(left, top), (left, bottom), (right, bottom)], Stroke::solid(Ink::Text, 1.2));
-    canvas.text(
-        (f64::midpoint(left, right), bottom + 36.0),
-        "of offspring [%]",
-        LETTER,
-        Align::Middle,
-        Ink::Text,
-    );
+
     let height = (bottom - top) / rows.len() as f64;
-    let arms = yields.len() as f64;
     for (number, row) in rows.iter().enumerate() {
-        let middle = top + height * (number as f64 + 0.5);
+        let first = top + height * number as f64 + NAME + MARK / 2.0;
         for (arm, yields) in yields.iter().enumerate() {
             let Some(own) = yields.iter().find(|own| own.name == row.name) else { continue };
             let Some([percent, low, high]) = part(own) else { continue };
-            let y = middle + 10.0 * (arm as f64 - (arms - 1.0) / 2.0);
+            let y = first + MARK * arm as f64;
             let title =
                 format!("{}: {} of {}", own.name, (share.successes)(own), (share.trials)(own));
-            if arms > 1.0 {
-                canvas.path(
-                    vec![(place(low), y), (place(high), y)],
-                    Stroke::solid(Ink::Series(arm), 1.4),
-                );
-                canvas.marker(
-                    (place(percent), y),
-                    Shape::of_series(arm),
-                    3.6,
-                    Ink::Series(arm),
-                    &title,
-                );
-            } else {
-                canvas.bar(
-                    (place(0.0), y - 6.0),
-                    (place(percent), y + 6.0),
-                    Ink::Series(arm),
-                    0.75,
-                );
-                canvas.path(vec![(place(low), y), (place(high), y)], Stroke::solid(Ink::Text, 1.2));
-                for tip in [place(low), place(high)] {
-                    canvas
-                        .path(vec![(tip, y - 3.0), (tip, y + 3.0)], Stroke::solid(Ink::Text, 1.2));
-                }
-            }
+
+            let ink = Ink::Series(arm);
+            canvas.path(vec![(place(low), y), (place(high), y)], Stroke::solid(ink, 1.4));
+            canvas.marker((place(percent), y), Shape::of_series(arm), 3.2, ink, &title);
         }
     }
 }

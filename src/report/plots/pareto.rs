@@ -1,6 +1,6 @@
 //! The Pareto front (the paper's Fig. 5): in three dimensions, and its three projections.
 
-use super::{THIRD, WIDE, marker_entry};
+use super::marker_entry;
 use crate::fuzzing::search::dominates;
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
@@ -71,12 +71,12 @@ impl Axes {
 }
 
 /// The front in space, and then its projections.
-pub(super) fn figures(study: &Study) -> [Figure; 4] {
+pub(super) fn figures(study: &Study, width: f64) -> [Figure; 4] {
     let measured = Axes::of(study);
     let all = points(study, measured);
     let whole: Vec<Point> = all.iter().filter(|point| point.axes == measured).cloned().collect();
     let data = data(study, &all, measured);
-    let figure = |name, title, caption: String, axes: Option<(usize, usize)>| {
+    let figure = |name: &str, title: &str, caption: String, axes: Option<(usize, usize)>| {
         let has_coverage = axes != Some((0, 2));
         let points = if has_coverage { &whole } else { &all };
         let drawing = match axes {
@@ -87,10 +87,10 @@ pub(super) fn figures(study: &Study) -> [Figure; 4] {
                 Err("The runs have no common measure of coverage, so the front has two objectives."
                     .into())
             }
-            None => Ok(in_space(study, points)),
-            Some((x, y)) => Ok(projection(study, points, x, y)),
+            None => Ok(in_space(study, points, width)),
+            Some((x, y)) => Ok(projection(study, points, x, y, width)),
         };
-        Figure { name, title, caption, drawing, data: data.clone() }
+        Figure { name: name.into(), title: title.into(), caption, drawing, data: data.clone() }
     };
     [
         figure(
@@ -237,7 +237,7 @@ fn legend(study: &Study, points: &[Point]) -> Vec<Entry> {
             .iter()
             .enumerate()
             .filter(|(number, _)| points.iter().any(|point| point.arm == *number));
-        return shown.map(|(number, arm)| marker_entry(number, study.label(arm))).collect();
+        return shown.map(|(number, arm)| marker_entry(number, &arm.label)).collect();
     }
     let mut entries = vec![marker_entry(0, "Pareto front")];
     if points.iter().any(|point| !point.on_front) {
@@ -249,7 +249,7 @@ fn legend(study: &Study, points: &[Point]) -> Vec<Entry> {
     entries
 }
 
-fn in_space(study: &Study, points: &[Point]) -> Drawing {
+fn in_space(study: &Study, points: &[Point], width: f64) -> Drawing {
     let ranges = [0, 1, 2].map(|objective| extent(points, objective));
     let share = |point: &Point, objective: usize| {
         let (low, high) = ranges[objective];
@@ -267,10 +267,10 @@ fn in_space(study: &Study, points: &[Point]) -> Drawing {
     let [time, coverage, _] =
         points[0].axes.names().map(|(name, _)| format!("{name} [normalised]"));
     let titles = ["simplicity [1 = least complex]", &coverage, &time];
-    space::draw((WIDE.0, 500.0), titles, placed.collect(), &legend(study, &front))
+    space::draw(width, titles, placed.collect(), &legend(study, &front))
 }
 
-fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
+fn projection(study: &Study, points: &[Point], x: usize, y: usize, width: f64) -> Drawing {
     let axis = |objective: usize| {
         let (name, unit) = points[0].axes.names()[objective];
         Axis::new(
@@ -278,7 +278,7 @@ fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
             Scale::linear(points.iter().map(|point| point.objectives[objective])),
         )
     };
-    let chart = Chart::new(THIRD, &axis(x), &axis(y), &legend(study, points));
+    let chart = Chart::new(width, &axis(x), &axis(y), &legend(study, points));
     for point in points.iter().filter(|point| !point.on_front) {
         chart.canvas.dot(
             chart.at((point.objectives[x], point.objectives[y])),
@@ -289,7 +289,7 @@ fn projection(study: &Study, points: &[Point], x: usize, y: usize) -> Drawing {
     }
     for point in points.iter().filter(|point| point.on_front) {
         let at = (point.objectives[x], point.objectives[y]);
-        chart.marker(at, Shape::of_series(point.arm), 4.5, Ink::Series(point.arm), &tooltip(point));
+        chart.marker(at, Shape::of_series(point.arm), 3.8, Ink::Series(point.arm), &tooltip(point));
     }
     chart.finish()
 }

@@ -29,8 +29,8 @@ pub(in crate::report) fn figure(matrix: &Matrix) -> Figure {
         Measure::Answers => "it answers wrongly, gives an invalid model, or crashes",
     };
     Figure {
-        name: "releases",
-        title: "Defects by release",
+        name: "releases".into(),
+        title: "Defects by release".into(),
         caption: format!(
             "A bar counts the scripts, of {}, on which a solver is bad: {bad} within {} s of CPU \
              time. The line counts those on which it or an earlier version is bad, as in Fig. 6 \
@@ -70,7 +70,7 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
     let widest = legend.iter().map(|entry| text_width(&entry.label, LETTER) + 48.0).sum::<f64>();
     let width = (LEFT + COLUMN * releases.len() as f64 + 20.0).max(LEFT + widest);
     let mut canvas = Canvas::of_width(width);
-    let top = draw_legend(&canvas, &legend, LEFT) + 14.0;
+    let top = draw_legend(&canvas, &legend) + 14.0;
     let bottom = top + HEIGHT;
     canvas.height = bottom + 42.0;
     let scale =

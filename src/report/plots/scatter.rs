@@ -3,7 +3,7 @@
 
 use super::{LEAST, marker_entry, seconds_list};
 use crate::report::figure::canvas::{Align, Drawing};
-use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
+use crate::report::figure::chart::{Axis, Chart, Entry, LETTER, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::{Scale, grouped, short};
 use crate::report::figure::{Data, Figure};
@@ -15,7 +15,6 @@ use msf_solvers::evaluate::evaluation::SKIPPED;
 const MOST_POINTS: usize = 4000;
 /// Crosses that a plot holds.
 const MOST_CROSSES: usize = 500;
-const SIZE: (f64, f64) = (760.0, 560.0);
 
 /// All light points, as (target seconds, reference seconds).
 fn evaluations(study: &Study) -> Vec<(f64, f64)> {
@@ -27,13 +26,13 @@ fn evaluations(study: &Study) -> Vec<(f64, f64)> {
 }
 
 /// The figure.
-pub(super) fn figure(study: &Study) -> Figure {
+pub(super) fn figure(study: &Study, width: f64) -> Figure {
     let points = evaluations(study);
     let (target, reference) = study.short_solvers();
     let mut drawing = Err("The target has not accepted any evaluated script yet.".to_owned());
     let mut thinned = String::new();
     if !points.is_empty() {
-        let (canvas, kept) = draw(study, &points);
+        let (canvas, kept) = draw(study, &points, width);
         if kept.points.len() < points.len() {
             thinned = format!(
                 ", thinned from {} to {}",
@@ -45,8 +44,8 @@ pub(super) fn figure(study: &Study) -> Figure {
     }
     let limits = seconds_list(limits(study));
     Figure {
-        name: "scatter",
-        title: "Target against reference",
+        name: "scatter".into(),
+        title: "Target against reference".into(),
         caption: format!(
             "Each light dot is a script that the search tried{thinned}; markers are the result \
              sets, and crosses are contradicting answers. Below the solid line {target} is slower \
@@ -67,7 +66,7 @@ fn limits(study: &Study) -> Vec<f64> {
     limits
 }
 
-fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
+fn draw(study: &Study, points: &[(f64, f64)], width: f64) -> (Drawing, Thinned) {
     let (target, reference) = study.short_solvers();
     let results: Vec<_> = study.runs().flat_map(Run::results).collect();
     let times = points.iter().flat_map(|(x, y)| [*x, *y]);
@@ -79,7 +78,7 @@ fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
     let mut legend =
         vec![Entry { swatch: Swatch::Dot(Ink::Muted), label: "all evaluations".into() }];
     for (number, arm) in study.arms.iter().enumerate() {
-        let label = if study.compares() { study.label(arm) } else { "result set" };
+        let label = if study.compares() { arm.label.as_str() } else { "result set" };
         legend.push(marker_entry(number, label));
     }
     if !contradictions(study).is_empty() {
@@ -88,12 +87,12 @@ fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
             label: "answers disagree".into(),
         });
     }
-    let chart = Chart::new(SIZE, &x, &y, &legend);
+    let chart = Chart::new(width, &x, &y, &legend);
     draw_guides(&chart, scale, study);
     let placed: Vec<(f64, f64)> = points.iter().map(|point| chart.at(*point)).collect();
     let thinned = thin(&placed, MOST_POINTS);
     for dot in &thinned.points {
-        chart.canvas.dot(*dot, 1.7, Ink::Muted, 0.65);
+        chart.canvas.dot(*dot, 1.3, Ink::Muted, 0.65);
     }
     for (number, arm) in study.arms.iter().enumerate() {
         for run in &arm.runs {
@@ -110,7 +109,7 @@ fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
                     short(at.1),
                     member.reference_result
                 );
-                chart.marker(at, Shape::of_series(number), 3.6, Ink::Series(number), &title);
+                chart.marker(at, Shape::of_series(number), 3.0, Ink::Series(number), &title);
             }
         }
     }
@@ -123,7 +122,7 @@ fn draw(study: &Study, points: &[(f64, f64)]) -> (Drawing, Thinned) {
             continue;
         }
         next.next();
-        chart.marker(found.times, Shape::Cross, 3.6, Ink::Alarm, &found.words());
+        chart.marker(found.times, Shape::Cross, 3.0, Ink::Alarm, &found.words());
     }
     (chart.finish(), thinned)
 }
@@ -142,9 +141,9 @@ fn draw_guides(chart: &Chart, scale: Scale, study: &Study) {
         chart.line(&[(low, scale.low), (high, high / factor)], stroke);
         let at = chart.at((high, high / factor));
         chart.canvas.text(
-            (at.0 + 3.0, at.1 + 4.0),
+            (at.0 + 1.0, at.1 + 4.0),
             format!("{factor}\u{d7}"),
-            11.0,
+            LETTER,
             Align::Start,
             Ink::Muted,
         );
@@ -157,7 +156,7 @@ fn draw_guides(chart: &Chart, scale: Scale, study: &Study) {
         }
         let at = chart.at((scale.low, limit));
         let label = format!("limit {} s", short(limit));
-        chart.canvas.text((at.0 + 6.0, at.1 - 4.0), label, 11.0, Align::Start, Ink::Muted);
+        chart.canvas.text((at.0 + 6.0, at.1 - 4.0), label, LETTER, Align::Start, Ink::Muted);
     }
 }
 

@@ -1,7 +1,7 @@
 //! How long the solvers take on the result sets: the distribution of times (the paper's Fig. 3) and
 //! the cactus plot.
 
-use super::{LEAST, WIDE, arm_stroke, line_entry, pooled, seconds_list};
+use super::{LEAST, arm_stroke, line_entry, pooled, seconds_list};
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Stroke, dash};
@@ -91,37 +91,33 @@ fn reference_stroke(arm: usize) -> Stroke {
 }
 
 /// The distribution of the target's times.
-pub(super) fn cdf_figure(study: &Study) -> Figure {
+pub(super) fn cdf_figure(study: &Study, width: f64) -> Figure {
     let pools = pools(study);
     let (target, _) = study.short_solvers();
     Figure {
-        name: "cdf",
-        title: "Distribution of the target's solving times",
+        name: "cdf".into(),
+        title: "Distribution of the target's solving times".into(),
         caption: format!(
             "The share of the result set that {target} answers within a given time, as in the \
              paper's Fig. 3. A lower curve means harder scripts, and what it lacks at the dashed \
              line is not answered within the limit."
         ),
-        drawing: lack(&pools).map_or_else(|| Ok(draw_cdf(study, &pools)), Err),
+        drawing: lack(&pools).map_or_else(|| Ok(draw_cdf(study, &pools, width)), Err),
         data: data(study, &pools),
     }
 }
 
-fn draw_cdf(study: &Study, pools: &[Pool]) -> Drawing {
+fn draw_cdf(study: &Study, pools: &[Pool], width: f64) -> Drawing {
     let times = pools.iter().flat_map(|pool| pool.target().into_iter().chain([pool.limit]));
     let x = Axis::new("CPU time of the target [s]", Scale::logarithmic(times));
     let y = Axis::new(
-        "share of the result set solved [1]",
+        "share of the result set solved",
         Scale { layout: Layout::Linear, low: 0.0, high: 1.0 },
     );
-    let legend: Vec<Entry> = study
-        .arms
-        .iter()
-        .enumerate()
-        .map(|(number, arm)| line_entry(number, study.label(arm)))
-        .collect();
+    let legend: Vec<Entry> =
+        study.arms.iter().enumerate().map(|(number, arm)| line_entry(number, &arm.label)).collect();
     let start = x.scale.low;
-    let chart = Chart::new(WIDE, &x, &y, &legend);
+    let chart = Chart::new(width, &x, &y, &legend);
     for (limit, label) in limits(pools) {
         chart.vertical(limit, &label);
     }
@@ -141,7 +137,7 @@ fn limits(pools: &[Pool]) -> impl Iterator<Item = (f64, String)> {
 }
 
 /// The cactus plot of both solvers.
-pub(super) fn cactus_figure(study: &Study) -> Figure {
+pub(super) fn cactus_figure(study: &Study, width: f64) -> Figure {
     let mut pools = pools(study);
     let lack = lack(&pools);
     // A reference has not failed on what it was never asked.
@@ -150,35 +146,38 @@ pub(super) fn cactus_figure(study: &Study) -> Figure {
     }
     let (target, reference) = study.short_solvers();
     Figure {
-        name: "cactus",
-        title: "Scripts solved by target and reference",
+        name: "cactus".into(),
+        title: "Scripts solved by target and reference".into(),
         caption: format!(
             "A point at n gives the time within which a solver answers each of its n easiest \
              scripts of the result set. Thick lines are {target} and thin lines {reference}; a \
              line that ends early leaves more scripts unsolved."
         ),
-        drawing: lack.map_or_else(|| Ok(draw_cactus(study, &pools)), Err),
+        drawing: lack.map_or_else(|| Ok(draw_cactus(study, &pools, width)), Err),
         data: data(study, &pools),
     }
 }
 
-fn draw_cactus(study: &Study, pools: &[Pool]) -> Drawing {
+fn draw_cactus(study: &Study, pools: &[Pool], width: f64) -> Drawing {
     let times = pools
         .iter()
         .flat_map(|pool| pool.target().into_iter().chain(pool.reference()).chain([pool.limit]));
     let y = Axis::new("CPU time per script [s]", Scale::logarithmic(times));
     let counts = pools.iter().map(|pool| pool.members.len() as f64);
     let x = Axis::new("scripts solved [count]", Scale::linear_up_to(counts));
-    let mut legend = Vec::new();
-    for (number, arm) in study.arms.iter().enumerate() {
-        let (target, reference) = study.short_solvers();
-        let prefix =
-            if study.compares() { format!("{}: ", study.label(arm)) } else { String::new() };
-        legend.push(line_entry(number, &format!("{prefix}{target}")));
-        let swatch = Swatch::Line(reference_stroke(number));
-        legend.push(Entry { swatch, label: format!("{prefix}{reference}") });
-    }
-    let chart = Chart::new(WIDE, &x, &y, &legend);
+
+    let (target, reference) = study.short_solvers();
+    let ink = if study.compares() { Ink::Text } else { Ink::Series(0) };
+    let solvers =
+        [(arm_stroke(0), target), (reference_stroke(0), reference)].map(|(stroke, name)| Entry {
+            swatch: Swatch::Line(Stroke { ink, ..stroke }),
+            label: name.to_owned(),
+        });
+    let arms = study.arms.iter().enumerate().filter(|_| study.compares());
+    let legend: Vec<Entry> =
+        arms.map(|(number, arm)| line_entry(number, &arm.label)).chain(solvers).collect();
+
+    let chart = Chart::new(width, &x, &y, &legend);
     for (limit, label) in limits(pools) {
         chart.horizontal(limit, &label);
     }

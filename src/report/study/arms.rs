@@ -1,25 +1,33 @@
 //! Finding runs, and grouping them into arms.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use super::run::Run;
+use super::settings::name_differences;
 use crate::defects::reports::names::short_name;
 use crate::defects::results::{PathKind, entries, name_of};
-use crate::experiments::{ExperimentFolder, names as layout, shown_name};
+use crate::experiments::tables::latex::without_math;
+use crate::experiments::tables::{Choice, Table, Tables};
+use crate::experiments::{ExperimentError, ExperimentFolder, names as layout, shown_name};
 use crate::report::error::ReportError;
-use crate::report::figure::png::Letters;
+use crate::report::figure::letters::can_draw;
 use msf_support::storage::{RunDirectory, names, version};
 
-/// The most characters of a label that leave room for the plot beside it.
-const LONGEST_LABEL: usize = 40;
+/// The most characters of a label that leave room for the plot below its legend.
+const LONGEST_LABEL: usize = 80;
 
 /// Runs that are repeats of each other: they differ in their seeds.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Arm {
     /// Its name: the variant, or the experiment's name for it.
     pub name: String,
     /// Its runs, in the order of their names.
     pub runs: Vec<Run>,
+    /// Its values of the settings that are swept.
+    pub swept: BTreeMap<String, String>,
+    /// What readers see.
+    pub label: String,
 }
 
 /// An experiment with its plan.
@@ -48,8 +56,9 @@ pub(crate) struct Study {
 }
 
 impl Study {
-    /// Reads the runs of all folders, each a run directory or an experiment.
-    pub(crate) fn read(folders: &[PathBuf]) -> Result<Self, ReportError> {
+    /// Reads the runs of all folders, each a run directory or an experiment. It keeps only the
+    /// `chosen` arms, if there are any.
+    pub(crate) fn read(folders: &[PathBuf], chosen: &[String]) -> Result<Self, ReportError> {
         let mut study = Study::default();
         for folder in folders {
             version::check(folder)?;
@@ -68,8 +77,53 @@ impl Study {
         study.has_nights |= study.experiments.is_empty()
             && study.runs().count() > 1
             && study.runs().any(knows_earlier);
-        study.split_by_generator();
+        study.split_by_settings();
+        study.label_arms();
+        study.choose_arms(chosen)?;
+        study.note_sweeps();
         Ok(study)
+    }
+
+    fn choose_arms(&mut self, chosen: &[String]) -> Result<(), ReportError> {
+        let is_called = |arm: &Arm, name: &String| arm.name == *name || arm.label == *name;
+        let is_unknown = |name: &&String| !self.arms.iter().any(|arm| is_called(arm, name));
+        if let Some(name) = chosen.iter().find(is_unknown) {
+            let arms: Vec<&str> = self.arms.iter().map(|arm| arm.name.as_str()).collect();
+            return Err(ReportError::NoArm { name: name.clone(), arms: arms.join(", ") });
+        }
+        if chosen.is_empty() {
+            return Ok(());
+        }
+
+        self.arms.retain(|arm| chosen.iter().any(|name| is_called(arm, name)));
+        for Experiment { folder, .. } in &mut self.experiments {
+            folder.plan.arms.retain(|own| self.arms.iter().any(|arm| arm.name == own.name));
+        }
+        self.experiments.retain(|it| !it.folder.plan.arms.is_empty());
+        Ok(())
+    }
+
+    /// Population sizes count as swept wherever they differ, as in the paper's Fig. 6.
+    fn note_sweeps(&mut self) {
+        let has_populations = self.distinct(|run| run.config.population).len() > 1;
+        for arm in &mut self.arms {
+            let mut planned = self.experiments.iter().flat_map(|it| &it.folder.plan.arms);
+            let own = planned.find(|own| own.name == arm.name);
+            arm.swept = own.map(|it| it.swept.clone()).unwrap_or_default();
+
+            if has_populations {
+                arm.swept.insert("population".into(), arm.runs[0].config.population.to_string());
+            }
+        }
+    }
+
+    /// The tables of each experiment; none of one without a finished run.
+    pub(crate) fn make_tables(&self, choice: &Choice) -> Result<Vec<Vec<Table>>, ExperimentError> {
+        let make = |experiment: &Experiment| match Tables::of(&experiment.folder) {
+            Err(ExperimentError::NothingFinished { .. }) => Ok(Vec::new()),
+            tables => Ok(tables?.choose(choice)?.all),
+        };
+        self.experiments.iter().map(make).collect()
     }
 
     fn read_run(&mut self, folder: &Path) -> Result<(), ReportError> {
@@ -90,23 +144,17 @@ impl Study {
         nights.iter().try_for_each(|night| self.read_run(night))
     }
 
-    /// Runs of one variant are no repeats of each other if their generators differ.
-    fn split_by_generator(&mut self) {
+    /// Runs are no repeats of each other if their settings differ.
+    fn split_by_settings(&mut self) {
         for arm in std::mem::take(&mut self.arms) {
-            let mut planned = self.experiments.iter().flat_map(|it| &it.folder.plan.arms);
-            if planned.any(|own| own.name == arm.name) {
-                self.arms.push(arm);
-                continue;
-            }
+            let configs: Vec<_> = arm.runs.iter().map(|run| &run.config).collect();
+            let shown = shown_name(&arm.name, Some(configs[0].variant));
 
-            let shown = shown_name(&arm.name, arm.runs.first().map(|run| run.config.variant));
-            let generators: Vec<&str> =
-                arm.runs.iter().map(|run| run.config.generator.as_str()).collect();
-            let Some(names) = names_by_generator(shown, &generators) else {
-                self.arms.push(arm);
-                continue;
-            };
-            for (name, run) in names.into_iter().zip(arm.runs) {
+            for (differences, run) in name_differences(&configs).into_iter().zip(arm.runs) {
+                let name = match differences.as_str() {
+                    "" => arm.name.clone(),
+                    differences => format!("{shown} ({differences})"),
+                };
                 self.add(name, run);
             }
         }
@@ -149,7 +197,7 @@ impl Study {
     fn add(&mut self, arm: String, run: Run) {
         match self.arms.iter_mut().find(|known| known.name == arm) {
             Some(known) => known.runs.push(run),
-            None => self.arms.push(Arm { name: arm, runs: vec![run] }),
+            None => self.arms.push(Arm { name: arm, runs: vec![run], ..Arm::default() }),
         }
     }
 
@@ -158,27 +206,26 @@ impl Study {
         self.arms.iter().flat_map(|arm| &arm.runs)
     }
 
-    /// What readers see for an arm: its label in the plan, or its name if a plot could not tell it
-    /// apart by that.
-    pub(crate) fn label<'a>(&'a self, arm: &'a Arm) -> &'a str {
-        let wanted = |arm: &'a Arm| {
-            let arms = self.experiments.iter().flat_map(|experiment| &experiment.folder.plan.arms);
-            let mut labels = arms.filter(|own| own.name == arm.name).map(|own| own.label().trim());
+    /// Readers see an arm's label in the plan, or its name if a plot could not tell it apart by
+    /// that.
+    fn label_arms(&mut self) {
+        let wish = |arm: &Arm| {
+            let planned = self.experiments.iter().flat_map(|it| &it.folder.plan.arms);
+            let mut labels = planned.filter(|it| it.name == arm.name).map(|it| it.label().trim());
             // Arms of one name are pooled, even if their experiments label them differently.
-            let label = labels
-                .next()
-                .filter(|first| labels.all(|label| label == *first))
-                .unwrap_or(&arm.name);
-            shown_name(label, arm.runs.first().map(|run| run.config.variant))
+            let label = labels.next().filter(|first| labels.all(|label| label == *first));
+            without_math(shown_name(label.unwrap_or(&arm.name), Some(arm.runs[0].config.variant)))
         };
-        let label = wanted(arm);
-        let is_shared = self
-            .arms
-            .iter()
-            .any(|other| other.name != arm.name && (other.name == label || wanted(other) == label));
-        let is_legible = (1..=LONGEST_LABEL).contains(&label.chars().count())
-            && Letters::built_in().is_ok_and(|font| font.can_draw(label));
-        if is_legible && !is_shared { label } else { &arm.name }
+        let wishes: Vec<(String, String)> =
+            self.arms.iter().map(|arm| (arm.name.clone(), wish(arm))).collect();
+
+        for (arm, (_, label)) in self.arms.iter_mut().zip(&wishes) {
+            let mut others = wishes.iter().filter(|(name, _)| *name != arm.name);
+            let is_shared = others.any(|(name, wish)| name == label || wish == label);
+            let is_legible =
+                (1..=LONGEST_LABEL).contains(&label.chars().count()) && can_draw(label);
+            arm.label = if is_legible && !is_shared { label.clone() } else { arm.name.clone() };
+        }
     }
 
     /// Whether arms are compared.
@@ -222,29 +269,9 @@ impl Study {
     }
 }
 
-/// An arm's name for each of these generators; `None` if they are all the same.
-fn names_by_generator(arm: &str, generators: &[&str]) -> Option<Vec<String>> {
-    let differ = generators.iter().any(|generator| *generator != generators[0]);
-    differ.then(|| generators.iter().map(|generator| format!("{arm} ({generator})")).collect())
-}
-
 /// The folders in a folder, by name.
 fn folders(folder: &Path) -> Result<Vec<PathBuf>, ReportError> {
     let paths =
         entries(folder).map_err(|source| ReportError::Read { path: folder.into(), source })?;
     Ok(paths.into_iter().filter(|path| path.is_dir()).collect())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_runs_of_one_generator_are_pooled() {
-        assert_eq!(names_by_generator("corpus", &["all", "all"]), None);
-        assert_eq!(
-            names_by_generator("corpus", &["all", "qf-bv", "all"]).unwrap(),
-            ["corpus (all)", "corpus (qf-bv)", "corpus (all)"]
-        );
-    }
 }

@@ -3,6 +3,7 @@
 mod arms;
 mod evaluations;
 mod run;
+mod settings;
 mod triaged;
 
 use std::path::Path;

@@ -59,6 +59,8 @@ pub(crate) struct Run {
     pub triaged: Option<Triaged>,
     /// When it came upon its distinct defects, of an experiment's run whose triage is over.
     pub discovery: Option<Discovery>,
+    /// When it confirmed its defects itself.
+    pub confirmed: Option<Discovery>,
     by_id: BTreeMap<u32, usize>,
     /// Its label as the page shows it, in which the paper's search is `paper`.
     pub(in crate::report) name: String,
@@ -171,6 +173,7 @@ impl Run {
             findings: read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))?
                 .map(|it| it.defects),
             triaged,
+            confirmed: Discovery::of_run(root)?,
             discovery: root
                 .join(names::TRIAGED)
                 .is_file()

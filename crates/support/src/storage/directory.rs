@@ -71,6 +71,8 @@ pub mod names {
     /// A simple script for each block that was reached.
     pub const CORPUS: &str = "corpus.json";
     pub const TEMPLATES: &str = "templates.json";
+    /// How many defects the run had confirmed by when.
+    pub const CONFIRMED: &str = "confirmed.csv";
     /// What a run has taken from the runs of `--known`.
     pub const EARLIER: &str = "earlier.json";
     /// The time that a search of only templates has used.

@@ -7,7 +7,7 @@ use anyhow::Context;
 use walkdir::WalkDir;
 
 use super::Which;
-use crate::experiments::tables::{Format, Table, Tables};
+use crate::experiments::tables::{Choice, Format, Table, Tables};
 use crate::experiments::{ExperimentError, names};
 
 /// Print the tables for the finished runs.
@@ -24,6 +24,8 @@ pub(crate) struct TablesArgs {
     /// Print the tables as JSON
     #[arg(long, conflicts_with = "format")]
     json: bool,
+    #[command(flatten)]
+    choice: Choice,
 }
 
 /// Writes all tables, and prints those that were asked for to `output`.
@@ -39,7 +41,7 @@ pub(super) fn run(args: &TablesArgs, output: &mut dyn Write) -> anyhow::Result<(
                 path.display()
             )
         }
-        tables => tables?,
+        tables => tables?.choose(&args.choice)?,
     };
     let all = &tables.all;
     let names = || all.iter().map(|table| table.name.as_str()).collect::<Vec<_>>().join(", ");

@@ -55,8 +55,7 @@ pub(crate) struct Asked<'a> {
 impl Asked<'_> {
     /// With the defaults of a user's new run. A run that is resumed goes on as it began.
     pub(crate) fn with_defaults(self) -> Self {
-        let defaults = self.options.unless_told(self.options.default_variant());
-        Asked { options: self.options.or(defaults), ..self }
+        Asked { options: self.options.with_defaults(), ..self }
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod blocks;
 mod checkpoint;
+mod confirmed;
 mod coverage;
 
 mod environment;
@@ -17,6 +18,7 @@ mod summary;
 pub(crate) use crate::defects::reports::{DefectRecord, DefectState};
 pub(crate) use blocks::{BlocksRow, ChangedRow};
 pub(crate) use checkpoint::{CheckpointRecord, MemberRecord};
+pub(crate) use confirmed::ConfirmedRow;
 pub(crate) use coverage::{CoverageRow, LineTable};
 pub(crate) use environment::{Environment, SolverRecord};
 pub(crate) use evaluation::{EvaluationRow, FirstRanking};

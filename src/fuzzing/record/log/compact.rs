@@ -1,6 +1,7 @@
 //! The binary head of an evaluation by screening. A night has millions of them, and JSON takes six
 //! times the bytes.
 
+use postcard::{DeserializerError, SerializerError, UnexpectedEnd};
 use serde::{Deserialize, Serialize};
 
 use crate::fuzzing::record::format::{FrameHead, ObservationHead, Spent};
@@ -98,7 +99,7 @@ pub(super) fn encode(
     fingerprint: u128,
     details: ScreeningDetails,
     spent: Spent,
-) -> postcard::Result<Vec<u8>> {
+) -> Result<Vec<u8>, SerializerError<!, !>> {
     let Spent { wall_seconds, core_seconds, solver_seconds, confirm_seconds } = spent;
     let head = Head {
         id: observation.id,
@@ -113,12 +114,13 @@ pub(super) fn encode(
         trace_lines: observation.trace_lines,
         details,
     };
-    let (bytes, behaviour) = (postcard::to_extend(&head, vec![MARK])?, &head.details.behaviour);
-    let bytes = if *behaviour == Behaviour::default() {
-        bytes
-    } else {
-        postcard::to_extend(behaviour, bytes)?
-    };
+    let behaviour = &head.details.behaviour;
+    let mut bytes = vec![MARK];
+    postcard::to_extend(&head, &mut bytes)?;
+    if *behaviour != Behaviour::default() {
+        postcard::to_extend(behaviour, &mut bytes)?;
+    }
+
     // The distance from one block to the next mostly fits into a byte.
     let mut last = 0;
     let steps: Vec<u32> = behaviour
@@ -126,10 +128,13 @@ pub(super) fn encode(
         .iter()
         .map(|&it| it.wrapping_sub(std::mem::replace(&mut last, it)))
         .collect();
-    if steps.is_empty() { Ok(bytes) } else { postcard::to_extend(&steps, bytes) }
+    if !steps.is_empty() {
+        postcard::to_extend(&steps, &mut bytes)?;
+    }
+    Ok(bytes)
 }
 
-fn behaviour_in(bytes: &[u8]) -> postcard::Result<Behaviour> {
+fn behaviour_in(bytes: &[u8]) -> Result<Behaviour, DeserializerError<UnexpectedEnd, !>> {
     let (mut behaviour, rest) = postcard::take_from_bytes::<Behaviour>(bytes)?;
     let mut block = 0_u32;
     for step in if rest.is_empty() { Vec::new() } else { postcard::from_bytes(rest)? } {

@@ -1,0 +1,184 @@
+//! Tables and text as LaTeX. A table that is wider than a page continues below itself.
+
+use std::ops::Range;
+
+use super::Table;
+
+/// In points: the width of a paper's text, the room between two columns, and the width beyond
+/// which a cell is broken into lines.
+const PAGE: f64 = 7.0 * 72.27;
+const GAP: f64 = 5.0;
+const WIDEST_CELL: f64 = 170.0;
+/// Lines that fit on a page below a caption.
+const MOST_LINES: usize = 52;
+
+/// The whole table, for `\input`.
+pub(super) fn tabulars(table: &Table) -> String {
+    let blocks = split_columns(table);
+    format!("% {}\n{}", table.title.replace('\n', " "), render(table, &blocks, &table.rows))
+}
+
+/// The table with its caption, in as many floats as its rows need.
+pub(crate) fn floats(table: &Table) -> String {
+    let blocks = split_columns(table);
+    let widest = (0..table.headings.len()).map(|it| measure_column(table, it)).fold(1.0, f64::max);
+    let lines_of_row = blocks.len() * (widest / WIDEST_CELL).ceil() as usize;
+    let rows = (MOST_LINES.saturating_sub(3 * blocks.len()) / lines_of_row).max(1);
+
+    let render_float = |(number, rows)| {
+        let caption = match number {
+            0 => format!(
+                "{}}}\n\\label{{tab:{}",
+                escape(&format!("{}. {}", table.title, table.note)),
+                table.name
+            ),
+            _ => escape(&format!("{}, continued.", table.title)),
+        };
+        let body = render(table, &blocks, rows);
+        format!(
+            "\\begin{{table*}}[!tp]\n\\centering\n\\caption{{{caption}}}\n\\smallskip\n{body}\\end{{table*}}\n"
+        )
+    };
+    table.rows.chunks(rows).enumerate().map(render_float).collect()
+}
+
+/// The columns after the first, in blocks that fit beside it.
+fn split_columns(table: &Table) -> Vec<Range<usize>> {
+    let width = |column| measure_column(table, column).min(WIDEST_CELL);
+    let mut blocks = vec![1..1];
+    let mut used = width(0);
+
+    for column in 1..table.headings.len() {
+        used += GAP + width(column);
+        match blocks.last_mut() {
+            Some(block) if used <= PAGE => block.end += 1,
+            _ => {
+                blocks.push(column..column + 1);
+                used = width(0) + GAP + width(column);
+            }
+        }
+    }
+    blocks
+}
+
+fn render(table: &Table, blocks: &[Range<usize>], rows: &[Vec<String>]) -> String {
+    let align = |column| match measure_column(table, column) {
+        WIDEST_CELL.. => format!("p{{{WIDEST_CELL}pt}}"),
+        _ if column == 0 => "l".to_owned(),
+        _ => "r".to_owned(),
+    };
+    let render_block = |block: &Range<usize>| {
+        let columns = || std::iter::once(0).chain(block.clone());
+        let render_row = |row: &Vec<String>| {
+            let cells: Vec<String> =
+                columns().filter_map(|it| Some(escape(row.get(it)?))).collect();
+            cells.join(" & ") + " \\\\\n"
+        };
+
+        let aligned: String = columns().map(align).collect();
+        let headings = render_row(&table.headings);
+        let body: String = rows.iter().map(render_row).collect();
+        format!(
+            "\\begin{{tabular}}{{@{{}}{aligned}@{{}}}}\n\\toprule\n{headings}\\midrule\n{body}\
+             \\bottomrule\n\\end{{tabular}}"
+        )
+    };
+
+    let blocks: Vec<String> = blocks.iter().map(render_block).collect();
+    let blocks = blocks.join("\\par\\medskip\n");
+    format!("{{\\footnotesize\\setlength{{\\tabcolsep}}{{{}pt}}%\n{blocks}}}\n", GAP / 2.0)
+}
+
+/// About the points of its widest cell in Computer Modern of 8 pt. Times is narrower.
+fn measure_column(table: &Table, column: usize) -> f64 {
+    let measure = |letter| match letter {
+        '.' | ',' | ':' | ';' | 'i' | 'l' => 2.4,
+        ' ' | '-' | 'j' | 'f' => 2.85,
+        '(' | ')' | 'r' | 's' | 't' | '_' => 3.4,
+        'c' | 'e' | 'z' => 3.8,
+        '0'..='9' | 'a' | 'g' | 'o' | '–' => 4.26,
+        'm' | 'w' | 'M' | 'W' | '%' => 7.5,
+        'a'..='z' => 4.73,
+        _ => 6.65,
+    };
+    let cells = table.rows.iter().chain([&table.headings]).filter_map(|row| row.get(column));
+    cells.map(|cell| without_math(cell).chars().map(measure).sum()).fold(0.0, f64::max)
+}
+
+/// The parts of a text, and whether each is math. Math stands between two `$`, and neither begins
+/// nor ends with a space.
+fn split_math(mut text: &str) -> Vec<(&str, bool)> {
+    let mut parts = Vec::new();
+    while let Some((before, rest)) = text.split_once('$')
+        && let Some((math, after)) = rest.split_once('$')
+        && !math.is_empty()
+        && math.trim() == math
+    {
+        parts.extend([(before, false), (math, true)]);
+        text = after;
+    }
+    parts.push((text, false));
+    parts
+}
+
+/// A label for where LaTeX does not set it.
+pub(crate) fn without_math(text: &str) -> String {
+    let plain = |(part, is_math): (&str, bool)| {
+        part.chars().filter(|it| !is_math || !"\\{}".contains(*it)).collect::<String>()
+    };
+    split_math(text).into_iter().map(plain).collect()
+}
+
+pub(crate) fn escape(text: &str) -> String {
+    let escape_part = |(part, is_math): (&str, bool)| {
+        if is_math { format!("${part}$") } else { part.chars().map(escape_letter).collect() }
+    };
+    let latex: String = split_math(text).into_iter().map(escape_part).collect();
+    // After the end of a row, these would be its options.
+    if latex.starts_with(['[', '*']) { format!("{{}}{latex}") } else { latex }
+}
+
+fn escape_letter(letter: char) -> String {
+    match letter {
+        '\\' => r"\textbackslash{}",
+        '~' => r"\textasciitilde{}",
+        '^' => r"\textasciicircum{}",
+        '|' => r"\textbar{}",
+        '&' | '%' | '$' | '#' | '_' | '{' | '}' => return format!("\\{letter}"),
+        '<' | '>' => return format!("${letter}$"),
+        '–' => "--",
+        '−' => "$-$",
+        '×' => r"$\times$",
+        '±' => r"$\pm$",
+        '\u{a0}' => r"\,",
+        '\n' => " ",
+        _ => return letter.to_string(),
+    }
+    .to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn math_stays_math_and_money_stays_text() {
+        assert_eq!(escape(r"rate $p_m=\frac{1}{4}$ & a_b"), r"rate $p_m=\frac{1}{4}$ \& a\_b");
+        assert_eq!(escape("$5 or $6"), r"\$5 or \$6");
+        assert_eq!(without_math("$p_{m}=0.25$ {a}"), "p_m=0.25 {a}");
+    }
+
+    #[test]
+    fn a_wide_table_continues_below_with_its_first_column() {
+        let mut table = Table::new("t", "T", "");
+        let mut columns = table.fill([(); 30]);
+        columns.show("Method", |()| "mine");
+        for _ in 0..9 {
+            columns.show("Lines", |()| "25,130.0 (21,188.5)");
+        }
+
+        assert_eq!(split_columns(&table), [1..7, 7..10]);
+        assert_eq!(tabulars(&table).matches("mine &").count(), 60);
+        assert_eq!(floats(&table).matches(r"\begin{table*}").count(), 2);
+    }
+}

@@ -1,0 +1,81 @@
+//! How the settings of runs differ.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::defects::reports::names::short_name;
+use crate::experiments::grid::{flatten, in_words};
+use crate::fuzzing::config::{RunConfig, RunOptions};
+
+/// Keys whose default follows from another key, which then says enough.
+const FOLLOWERS: [(&str, &str); 5] = [
+    ("confirm.limit", "limit"),
+    ("observe-limit", "limit"),
+    ("observe.soft-limit", "limit"),
+    ("observe.soft-limit", "target"),
+    ("instrumented", "target"),
+];
+
+type Settings = BTreeMap<String, String>;
+
+/// For each run, its values of the settings in which any two differ, such as `mutation 0.75`.
+pub(super) fn name_differences(configs: &[&RunConfig]) -> Vec<String> {
+    let all: Vec<Settings> = configs.iter().map(|it| list_settings(it)).collect();
+    let follows = |key: &str, leader: &str| {
+        let mut seen = BTreeMap::new();
+        all.iter().all(|it| *seen.entry(it.get(leader)).or_insert(it.get(key)) == it.get(key))
+    };
+
+    let mut keys: BTreeSet<&str> =
+        all.iter().flat_map(Settings::keys).map(String::as_str).collect();
+    keys.retain(|&key| all.iter().any(|it| it.get(key) != all[0].get(key)));
+    keys.retain(|&key| !FOLLOWERS.iter().any(|&(it, leader)| it == key && follows(key, leader)));
+
+    let name = |settings: &Settings, key: &str| match settings.get(key) {
+        None => format!("no {key}"),
+        Some(value) if key == "generator" => value.clone(),
+        Some(value) if ["target", "reference", "instrumented"].contains(&key) => {
+            let solvers: Vec<&str> = all.iter().filter_map(|it| Some(&**it.get(key)?)).collect();
+            format!("{key} {}", short_name(value, &solvers))
+        }
+        Some(value) => format!("{key} {value}"),
+    };
+    let name_all = |it| keys.iter().map(|key| name(it, key)).collect::<Vec<_>>().join("; ");
+    all.iter().map(name_all).collect()
+}
+
+/// The keys of `config.toml`, without the seed and without what a run has found out itself.
+fn list_settings(config: &RunConfig) -> Settings {
+    let chosen = RunOptions {
+        seed: None,
+        known: None,
+        resolved: None,
+        screening: None,
+        screens: Some(config.screens),
+        timings: Some(config.timings),
+        generator: Some(config.generator.clone()),
+        ..RunOptions::from(config)
+    };
+    let table = toml::Table::try_from(chosen).unwrap_or_default();
+    flatten(&table).into_iter().map(|(key, value)| (key, in_words(value))).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_settings_that_differ_are_named() {
+        let name = |texts: [&str; 2]| {
+            let configs = texts.map(|it| RunConfig::resolve(toml::from_str(it).unwrap()).unwrap());
+            name_differences(&configs.each_ref())
+        };
+
+        assert_eq!(name(["seed = 1", "seed = 2"]), ["", ""]);
+        assert_eq!(name(["", "generator = 'qf-bv'"]), ["strings", "qf-bv"]);
+        assert_eq!(name(["", "limit = '1s'"]), ["limit 5s", "limit 1s"]);
+        assert_eq!(
+            name(["mutation = 0.75", "generations = 3"]),
+            ["no generations; mutation 0.75", "generations 3; mutation 0.25"]
+        );
+    }
+}
