@@ -105,6 +105,11 @@ impl Comparison<'_> {
         Some(Chain { sizes: self.sizes, steps, function, repeater, share, not_counted: None })
     }
 
+    /// Whether one call of the chain's repeater is superlinear at these sizes.
+    pub(super) fn outgrows_script(&self, chain: &Chain) -> bool {
+        growth_of_one(self.calls_to(&chain.repeater)) >= Some(self.factor_of(1.0 + LEAST_DEGREE))
+    }
+
     /// The samples say which loops count at the slow size, and the counts choose among those.
     fn find_loop<'a>(&self, slow: &'a Stacks) -> Option<&'a str> {
         let mut shares = BTreeMap::<&str, f64>::new();
@@ -188,7 +193,7 @@ impl Comparison<'_> {
     }
 
     fn read<T: Default>(&self, name: &str, read: impl Fn(&Function) -> T) -> [T; 2] {
-        self.profiles.map(|it| it.functions.get(name).map(&read).unwrap_or_default())
+        self.profiles.map(|it| it.functions.get(name).map_or_default(&read))
     }
 
     fn calls_to(&self, name: &str) -> [Calls; 2] {

@@ -82,7 +82,8 @@ impl Profiling<'_> {
 
         let whole = if is_exponential { self.sample(larger)? } else { slow.clone() };
         let profiles = [&self.sample(smaller)?, &whole].map(Profile::of_samples);
-        let chain = self.compare([smaller.size, larger.size], profiles.each_ref(), &slow);
+        let chain =
+            self.compare([smaller.size, larger.size], profiles.each_ref()).find_chain(&slow);
         Ok(chain.map(|it| Chain { not_counted: Some(why), ..it }))
     }
 
@@ -124,6 +125,7 @@ impl Profiling<'_> {
         }
 
         let mut lower = counted.pop().unwrap_or_default();
+        let mut weak = None;
         for _ in 0..MOST_ASCENTS {
             let size = ladder.above(lower.0);
             let upper = match counted.pop() {
@@ -131,18 +133,23 @@ impl Profiling<'_> {
                 None if size > largest || lower.1.cost() > MOST_COST => break,
                 None => match self.timer.count(self.at(size))? {
                     Ok(profile) => profile,
-                    Err(why) => return Ok(Err(why)),
+                    Err(why) => return Ok(weak.ok_or(why)),
                 },
             };
 
             if (upper.cost() >= LEAST_COST || ladder.above(size) > largest)
-                && let Some(chain) = self.compare([lower.0, size], [&lower.1, &upper], slow)
+                && let comparison = self.compare([lower.0, size], [&lower.1, &upper])
+                && let Some(chain) = comparison.find_chain(slow)
             {
-                return Ok(Ok(chain));
+                // Where the growth only begins, a dispatcher's calls grow and its callees' not yet.
+                if weak.is_some() || comparison.outgrows_script(&chain) {
+                    return Ok(Ok(chain));
+                }
+                weak = Some(chain);
             }
             lower = (size, upper);
         }
-        Ok(Err("the sizes that Valgrind can run do not show this growth".to_owned()))
+        Ok(weak.ok_or_else(|| "the sizes that Valgrind can run do not show this growth".to_owned()))
     }
 
     /// The size that will have about the least cost.
@@ -164,7 +171,7 @@ impl Profiling<'_> {
         estimate.ceil() as u32
     }
 
-    fn compare(&self, sizes: [u32; 2], profiles: [&Profile; 2], slow: &Stacks) -> Option<Chain> {
+    fn compare<'p>(&self, sizes: [u32; 2], profiles: [&'p Profile; 2]) -> Comparison<'p> {
         let [small, large] = sizes.map(|it| self.template.text(it).map_or(1, |it| it.len()) as f64);
 
         // The value of a numeral hardly adds bytes, so even a time that is linear in it is a defect.
@@ -174,7 +181,7 @@ impl Profiling<'_> {
         };
         let ratio = f64::from(sizes[1]) / f64::from(sizes[0]);
         let linear = (large / small).max(libm::pow(ratio, harmless));
-        Comparison { sizes, profiles, linear }.find_chain(slow)
+        Comparison { sizes, profiles, linear }
     }
 }
 

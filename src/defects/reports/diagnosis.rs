@@ -65,14 +65,14 @@ impl Diagnosis {
     }
 
     /// The change in the solver in a line of Markdown, with a `summary` of what the example needs.
-    /// A rewrite that is sufficient says more than the component.
-    pub(crate) fn headline(&self, summary: &str, has_sufficient_rewrite: bool) -> String {
+    /// A sufficient rewrite or a loop `has_place`, and says more than the component.
+    pub(crate) fn headline(&self, summary: &str, has_place: bool) -> String {
         let summary = match self.describe_workaround() {
             Some(workaround) => format!("{summary}; {workaround}"),
             None => summary.to_owned(),
         };
 
-        let component = if has_sufficient_rewrite { None } else { self.component.as_ref() };
+        let component = if has_place { None } else { self.component.as_ref() };
         match self.describe_cure().or_else(|| component.map(ToString::to_string)) {
             Some(change) => format!("{change} ({}): {summary}", self.range()),
             None => format!("{summary} ({})", self.range()),
