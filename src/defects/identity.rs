@@ -13,14 +13,18 @@ use sha2::{Digest, Sha256};
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
+use crate::defects::oracle::correctness::name_solvers;
 use crate::defects::reports::CauseReport;
-use crate::defects::results::name_of;
+use crate::defects::reports::names::without_paths;
 use crate::defects::shape::shape;
 use crate::defects::store::views::{REPORT_JSON, SCRIPT};
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
 use msf_support::digest::half_of;
 use msf_support::markdown::code;
 use msf_support::storage::{names, read_json};
+
+/// What a solver prints for any stack overflow, null pointer or uncaught exception.
+const VAGUE_MESSAGES: [&str; 3] = ["segfault", "Segmentation fault", "terminate"];
 
 /// It has none of a user's words.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -74,9 +78,11 @@ impl Identity {
     }
 
     pub(crate) fn of_finding(finding: &Defect) -> Self {
-        let mut identity = Identity::of_likeness(&finding.shape, finding.likeness.as_ref());
-        identity.kind = finding.kind.family().name().to_owned();
-        identity.solvers = name_solvers(&finding.solvers);
+        let mut identity = Identity {
+            kind: finding.kind.family().name().to_owned(),
+            solvers: name_solvers(&finding.solvers),
+            ..Identity::of_likeness(&finding.shape, finding.likeness.as_ref())
+        };
         // An unreduced script has so many operators that it would hide other crashes.
         if finding.size_note.is_none() {
             identity.operators.extend(finding.operators.iter().cloned());
@@ -89,9 +95,11 @@ impl Identity {
         let shape = Some(shape.to_owned()).filter(|it| !it.is_empty());
         let Some(likeness) = likeness else { return Identity { shape, ..Identity::default() } };
 
-        // Every stack overflow and null pointer ends with the same signal. A message may quote
-        // the script.
-        let signal = likeness.place().filter(|it| it.starts_with("signal "));
+        // Many crashes end with one signal. A message may quote the script, so it is hashed.
+        let signal = likeness.place().and_then(|place| {
+            let vague = || VAGUE_MESSAGES.into_iter().find(|it| place.contains(it));
+            Some(place).filter(|it| it.starts_with("signal ")).or_else(vague)
+        });
         let message = likeness.place().filter(|_| signal.is_none());
         Identity {
             kind: likeness.direction().to_owned(),
@@ -125,7 +133,11 @@ impl Identity {
         let mut files = [names::REDUCED, SCRIPT].into_iter();
         let script = files.find_map(|it| std::fs::read_to_string(folder.join(it)).ok())?;
         let title = cause.as_ref().map_or_else(|| "slow".to_owned(), CauseReport::headline);
-        Some((Identity::of_defect(cause.as_ref(), &script), title))
+        Some((Identity::of_defect(cause.as_ref(), &script), without_paths(&title, &[])))
+    }
+
+    pub(crate) fn is_slow(&self) -> bool {
+        ["slow", "growing"].contains(&self.kind.as_str())
     }
 
     /// The same cause in whichever solver.
@@ -161,16 +173,13 @@ impl Identity {
         let [ours, theirs] = [&self.operators, &other.operators];
         let are_nested = ours.is_empty() == theirs.is_empty()
             && (ours.is_subset(theirs) || theirs.is_subset(ours));
+        let are_equal = !ours.is_empty() && ours == theirs;
         compare(|it| &it.fault).unwrap_or_else(|| match compare(|it| &it.place) {
-            Some(is_there) => is_there && are_nested,
-            None => !ours.is_empty() && ours == theirs,
+            // A signal says far less than a function.
+            Some(is_there) => is_there && if self.is_slow() { are_nested } else { are_equal },
+            None => are_equal,
         })
     }
-}
-
-fn name_solvers(solvers: &[String]) -> Vec<String> {
-    let name = |it: &String| name_of(Path::new(it.split(['@', ' ']).next().unwrap_or_default()));
-    solvers.iter().map(name).collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// Groups the items that have the cause of a group's first one, and keeps their order.
@@ -203,12 +212,31 @@ mod tests {
     }
 
     #[test]
-    fn a_function_or_a_signal_alone_does_not_make_two_causes_one() {
-        let at = "place = 'signal 11'; operators = ['str.at']";
-        assert!(is_same(at, "place = 'signal 11'; operators = ['str.at', 'div']"));
-        assert!(!is_same(at, "place = 'signal 11'; operators = ['div']"));
-        assert!(!is_same(at, "place = 'signal 11'"));
-        assert!(!is_same(at, "place = 'signal 6'; operators = ['str.at']"));
+    fn a_function_alone_does_not_make_two_causes_one() {
+        let at = "place = 'f'; operators = ['str.at']";
+        assert!(is_same(at, "place = 'f'; operators = ['str.at', 'div']"));
+        assert!(!is_same(at, "place = 'f'; operators = ['div']"));
+        assert!(!is_same(at, "place = 'f'"));
+        assert!(!is_same(at, "place = 'g'; operators = ['str.at']"));
+    }
+
+    #[test]
+    fn a_crash_that_names_no_place_is_known_only_with_the_same_operators() {
+        for message in ["signal 11", "cvc suffered a segfault."] {
+            let crash = |solver: &str, operators: &[&str]| {
+                let likeness = serde_json::json!({
+                    "direction": {"other": "crash"}, "solvers": [solver], "about": {"place": message}
+                });
+                let likeness = serde_json::from_value(likeness).expect("a likeness");
+                let operators = operators.iter().map(|&it| it.to_owned()).collect();
+                Identity { operators, ..Identity::of_likeness("", Some(&likeness)) }
+            };
+
+            let known = crash("/home/me@corp/cvc5@1.5.0", &["+"]);
+            assert!(known.is_same_as(&crash("cvc5@1.3.2", &["+"])), "{known:?}");
+            assert!(!known.is_same_as(&crash("cvc5", &["+", "div"])));
+            assert!(!crash("cvc5", &[]).is_same_as(&crash("cvc5", &[])));
+        }
     }
 
     #[test]

@@ -60,6 +60,7 @@ fn a_marked_crash_fails_no_night_and_a_new_one_does_until_it_is_fixed() {
 
     build(&folder, &["str.to_code", "str.to_int"]);
     has(&night(1, 3, "--known nights"), &["1 regression", "str.to_int"]);
+    folder.ends(1, "triage nights/1 nights/3 --fail-on-defect --out merged");
     build(&folder, &["str.to_code"]);
     has(&night(0, 4, "--known nights"), &["**fixed**"]);
     assert_eq!(read_history(&folder), ["001 1 ", "002 3 4"]);
@@ -84,6 +85,10 @@ fn a_decision_follows_a_slow_cause_into_another_triage_and_a_comparison() {
     has(&folder.run(&format!("{triage} --out second")), &["won't fix: the old rewrite"]);
     folder.run(&format!("compare {pair} --fail-on-regression --out compared"));
     has(&folder.run("export first --format z3 --out tests"), &["is left out: won't fix"]);
+
+    has(&folder.run("regress first --target z3@5.5.0"), &["KNOWN"]);
+    build(&folder, &["str.in_re"]);
+    has(&folder.ends(1, "regress first --target ./z3"), &["FAIL", "crash"]);
 }
 
 #[test]

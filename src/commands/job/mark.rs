@@ -93,7 +93,7 @@ impl Mark {
         decision.filed = self.filed.clone().or(decision.filed);
         decision.same_as = self.find_original(path, &cause, &decisions)?.or(decision.same_as);
 
-        decisions.replace(&cause, Some(&decision).filter(|_| !self.undo))?;
+        decisions.replace(&cause, (!self.undo).then_some(&decision))?;
         let verb = if self.undo { "removed from" } else { "recorded in" };
         Ok(writeln!(output, "{}: {decision}\n{verb} {}", decision.title, file.display())?)
     }

@@ -309,7 +309,7 @@ impl Workshop<'_> {
     fn fault(&self) -> String {
         let name = self.args.file.display().to_string();
         let fault = parse(self.text, &name, &ParseOptions::default()).err();
-        fault.map(|fault| format!("; {fault}")).unwrap_or_default()
+        fault.map_or_default(|fault| format!("; {fault}"))
     }
 
     fn reduce(

@@ -225,7 +225,8 @@ pub(super) fn triaged(
             Reader::new(std::slice::from_ref(&args.target), args.profiles.as_deref(), halt)
                 .with_judge(Judge::new(&reading).with_log(&*given.log));
         let runs = Runs::among_inputs(args);
-        let hunts = Hunts::merge(&runs.merged())?;
+        let known = Earlier::at(&args.known, Scope::Unrefuted)?;
+        let hunts = Hunts::merge(&runs.merged(), &known)?;
         let read_inputs = |probable| {
             let inputs = gather::inputs(args, &runs, given, &reader, probable)?;
             if hunts.findings.is_empty() && given.suspects.is_empty() {
@@ -272,7 +273,6 @@ pub(super) fn triaged(
 
         let of_findings = || run.as_ref().map_or(&*args.out, |it| it.root()).join(names::HUNT);
         let findings = HuntFolder::new(given.findings.clone().unwrap_or_else(of_findings));
-        let known = Earlier::at(&args.known, Scope::Unrefuted)?;
         let mut triaging =
             Triaging { args, run, session: &session, probable, hunts, findings, known };
         triaging.advance_all(&mut store, goal, budget, given, halt)?;

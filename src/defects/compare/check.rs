@@ -91,13 +91,15 @@ impl Checker<'_> {
         }
     }
 
-    /// A model of the query by itself refutes the `unsat`.
+    /// A model of the query by itself refutes the `unsat`. The target's comes before the `first`
+    /// contradiction, because a wrong reference must not excuse it.
     fn check_contradiction(
         &self,
         script: &Script,
         runs: &Pair<Run>,
-        query: usize,
+        first: usize,
     ) -> Result<Option<Check>> {
+        let query = runs.target.find_contradicted_unsat(&runs.reference).unwrap_or(first);
         let right = if runs.target.says_sat(query) { Role::Target } else { Role::Reference };
         let single = alone(&with_only(script, &[]), query);
         let said = Testimony::of(*self.solvers.get(right), &single, self.limit, self.interrupt)?;

@@ -235,7 +235,7 @@ fn describe_contradiction(query: &Script, runs: &Pair<Run>) -> String {
         Some((number, what)) if target.count_queries() > 1 => {
             format!("{}: {what}", name_query(number, runs))
         }
-        difference => difference.map(|(_, what)| what).unwrap_or_default(),
+        difference => difference.map_or_default(|(_, what)| what),
     }
 }
 

@@ -159,6 +159,12 @@ impl Run {
             matches!(pair, (Decision::Sat, Decision::Unsat) | (Decision::Unsat, Decision::Sat))
         })
     }
+
+    /// The first query that it calls `unsat` and the other run `sat`.
+    pub(super) fn find_contradicted_unsat(&self, other: &Run) -> Option<usize> {
+        let mut pairs = self.answers.iter().zip(&other.answers);
+        pairs.position(|pair| matches!(pair, (Decision::Unsat, Decision::Sat)))
+    }
 }
 
 impl fmt::Display for Run {

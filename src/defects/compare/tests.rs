@@ -180,6 +180,21 @@ fn an_answer_that_only_one_solver_gives_is_checked() {
 }
 
 #[test]
+fn a_wrong_answer_of_the_reference_excuses_no_later_one_of_the_target() {
+    let text = "(declare-const n Int)(assert (= n 7))(check-sat)(check-sat)";
+    let mut outcome = judge_text(text, SAT.printing("sat\nunsat"), SAT.printing("unsat\nsat"));
+
+    // Each query by itself gets a model from both.
+    let alone = SAT.printing("sat\n((define-fun n () Int 7))");
+    let solvers = Pair::<&dyn Prover> { target: &alone, reference: &alone };
+    let checker = Checker { solvers, helpers: &[], limit: LIMIT, interrupt: &Interrupt::new() };
+    let check = checker.check(&Script::read(text), &outcome).expect("nothing is started");
+
+    outcome.apply_check(check.expect("a model"));
+    assert!(outcome.is_regression(), "{outcome:?}");
+}
+
+#[test]
 fn a_form_whose_run_is_killed_confirms_nothing() {
     let by_name =
         |text: &str| if text.contains("first") { Answer::Timeout } else { Answer::Killed };

@@ -65,8 +65,7 @@ pub(crate) fn recheck(
             .map(|&id| &store.entries()[id])
             .filter_map(|it| it.signature())
             .min_by_key(|it| it.vagueness())
-            .map(Signature::headline)
-            .unwrap_or_default();
+            .map_or_default(Signature::headline);
         let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
         let mut failing = None;
         for entry in ids.iter().map(|&id| &store.entries()[id]) {

@@ -71,6 +71,8 @@ pub(crate) enum Outcome {
 pub(crate) struct Tested {
     pub(crate) outcome: Outcome,
     pub(crate) detail: String,
+    /// Whether it fails by a wrong answer or a crash.
+    pub(crate) is_wrong: bool,
     /// CPU seconds.
     pub(crate) seconds: f64,
 }
@@ -127,7 +129,7 @@ impl Test {
         };
         if let Some(option) = self.options.iter().find(|it| !is_had(it)) {
             let detail = format!("its COMMAND-LINE has {option}: add that to the solver's options");
-            return Ok(Tested { outcome: Outcome::Error, detail, seconds: 0.0 });
+            return Ok(Tested { outcome: Outcome::Error, detail, is_wrong: false, seconds: 0.0 });
         }
         let mut seconds = 0.0;
         for _ in 0..ATTEMPTS {
@@ -146,7 +148,7 @@ impl Test {
         }
         let detail = "it passed, but Z3 changes tactics by the clock, and the machine is too busy"
             .to_owned();
-        Ok(Tested { outcome: Outcome::Error, detail, seconds })
+        Ok(Tested { outcome: Outcome::Error, detail, is_wrong: false, seconds })
     }
 
     fn judged(
@@ -160,7 +162,11 @@ impl Test {
         let question = Question::new(script, *limit);
         let AllCommands { run, slow } = all;
         let answers = run.answers();
-        let ended = |outcome, detail| Ok(Tested { outcome, detail, seconds: run.seconds() });
+        let ended = |outcome, detail| {
+            let is_wrong = matches!(run.timed.answer, Answer::Crash(_) | Answer::InvalidModel(_));
+            Ok(Tested { outcome, detail, is_wrong, seconds: run.seconds() })
+        };
+        let wrong = |detail| ended(Outcome::Fail, detail).map(|it| Tested { is_wrong: true, ..it });
         let is_judged = self.checks_model
             && !has_option_of_meaning(script)
             && !lists_optima(script, solver.name());
@@ -174,7 +180,7 @@ impl Test {
             match (answer, expected) {
                 (_, Some(expected)) if answer.name() == expected.name() => {}
                 (Answer::Sat | Answer::Unsat, Some(expected)) if expected.is_solved() => {
-                    return ended(Outcome::Fail, format!("{answer}{place}, expected {expected}"));
+                    return wrong(format!("{answer}{place}, expected {expected}"));
                 }
                 (Answer::Unsat, _)
                     if is_judged
@@ -191,10 +197,7 @@ impl Test {
                             .answer
                             .is_solved() =>
                 {
-                    return ended(
-                        Outcome::Fail,
-                        format!("unsat{place}, but small values satisfy it"),
-                    );
+                    return wrong(format!("unsat{place}, but small values satisfy it"));
                 }
                 (Answer::Sat | Answer::Unsat, _) => {}
                 (_, None) if query == 0 && is_warm_up_open => {}
@@ -243,7 +246,7 @@ impl Test {
                 .map(|(message, _)| format!("crash ({message})"))
                 .or(said.model_is_wrong().then(|| "its model is invalid".to_owned()))
             {
-                return ended(Outcome::Fail, why);
+                return wrong(why);
             }
         }
         if is_warm_up_open {

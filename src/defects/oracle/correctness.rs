@@ -133,6 +133,16 @@ pub(crate) fn programs(solvers: &[String]) -> Vec<String> {
     programs.into_iter().collect()
 }
 
+/// The names of these solvers without folders, versions and options, each once. The builds and
+/// releases of one solver share their mistakes.
+pub(crate) fn name_solvers(solvers: &[String]) -> Vec<String> {
+    let name = |solver: &String| {
+        let path = SolverSpec::parse(solver).map_or_else(|_| solver.clone(), |it| it.name);
+        path.rsplit('/').next().unwrap_or_default().to_owned()
+    };
+    solvers.iter().map(name).collect::<BTreeSet<_>>().into_iter().collect()
+}
+
 /// What is known of a script before anybody is asked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Truth {
@@ -296,11 +306,6 @@ fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
     })
 }
 
-/// The releases and configurations of one solver share their mistakes, so they count once.
-fn count_witnesses(solvers: &[String]) -> usize {
-    solvers.iter().map(|it| it.split(['@', ' ']).next()).collect::<BTreeSet<_>>().len()
-}
-
 /// Solvers that contradict each other although nothing speaks against the models of those that say
 /// `sat`.
 fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
@@ -323,7 +328,7 @@ fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
             side.iter().map(|each| each.solver.clone()).collect::<Vec<String>>()
         };
         let (sat, unsat) = (names(&sat), names(&unsat));
-        let solvers = match count_witnesses(&sat).cmp(&count_witnesses(&unsat)) {
+        let solvers = match name_solvers(&sat).len().cmp(&name_solvers(&unsat).len()) {
             std::cmp::Ordering::Less => sat.clone(),
             std::cmp::Ordering::Greater => unsat.clone(),
             std::cmp::Ordering::Equal => [sat.clone(), unsat.clone()].concat(),

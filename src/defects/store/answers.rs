@@ -20,7 +20,7 @@ use msf_smt::smtlib::script::Script;
 
 /// A search keeps so many suspects of one suspicion, which is more than a night can check.
 const MOST_OF_SEARCH: usize = 1000;
-/// A template at its size can have megabytes, so it is kept only among the first so many.
+/// It keeps so many templates beside them, each of which can have megabytes at its size.
 const MOST_FOR_TEMPLATES: usize = 200;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -91,8 +91,8 @@ impl Suspect {
 pub(crate) struct Answers {
     pub(super) suspects: Vec<Suspect>,
     positions: BTreeMap<String, usize>,
-    /// The structural classes of a search's suspects.
-    classes: BTreeMap<Suspicion, BTreeSet<String>>,
+    /// The structural classes of a search's suspects, by their suspicion and whether they are templates.
+    classes: BTreeMap<(Suspicion, bool), BTreeSet<String>>,
     pub(super) tally: Tally,
     /// A running step shares them.
     pub(super) findings: Arc<Findings>,
@@ -112,7 +112,8 @@ impl Answers {
             AnswerFact::Found(fact) => Arc::make_mut(&mut self.findings).apply(fact),
             AnswerFact::Suspected(suspect) => {
                 if let Some(row) = suspect.row() {
-                    self.classes.entry(row.suspicion).or_default().insert(row.class.clone());
+                    let classes = self.classes.entry((row.suspicion, suspect.grown.is_some()));
+                    classes.or_default().insert(row.class.clone());
                 }
                 self.positions.insert(suspect.name.clone(), self.suspects.len());
                 self.suspects.push(*suspect);
@@ -206,7 +207,7 @@ impl Store {
             Subject::Script(script) => (class_of(script), MOST_OF_SEARCH),
             Subject::Grown(grown) => (class_of(&grown.template.example()), MOST_FOR_TEMPLATES),
         };
-        let known = self.answers.classes.get(&suspicion);
+        let known = self.answers.classes.get(&(suspicion, matches!(subject, Subject::Grown(_))));
         if known.is_some_and(|it| it.len() >= most || it.contains(&class)) {
             return;
         }

@@ -116,6 +116,11 @@ impl<'a> FuzzRun<'a> {
         {
             self.templates.solver_seconds += seconds;
             self.templates.source_of(family).solver_seconds += seconds;
+            if let Some(incident) = incident {
+                let id = self.number_template().saturating_add(1);
+                self.store.add_incident(incident, (id, 0), self.setup.is_generated);
+            }
+
             let Screening { difference, slow, counted, failure } = match screening {
                 Err(error) if error.is_interrupt() => continue,
                 screening => screening?,
@@ -123,13 +128,6 @@ impl<'a> FuzzRun<'a> {
 
             self.templates.tried += 1;
             self.template_failures.push(failure);
-            if let Some(incident) = incident {
-                self.store.add_incident(
-                    incident,
-                    (self.number_template(), 0),
-                    self.setup.is_generated,
-                );
-            }
             let function = slow.map(|it| self.note_slow(it, family)).transpose()?;
             offspring.push(Member { template, family, difference, function, counted });
         }

@@ -68,7 +68,7 @@ impl State<'_> {
                 if self.left_out.len() < MOST_WARNINGS {
                     note::warn_once(&format!("skipped {reason}"));
                 }
-                let name = self.rows.remove(&place).map(|row| row.name).unwrap_or_default();
+                let name = self.rows.remove(&place).map_or_default(|row| row.name);
                 self.left_out.insert(place, LeftOut { name, reason });
             }
             Step::Interrupted => {}

@@ -111,7 +111,7 @@ impl Jobs for Subcommands<'_> {
     fn hunt(&self, order: &HuntOrder<'_>) -> anyhow::Result<()> {
         let &HuntOrder { ref folder, resumes, config, defect, seed } = order;
         let request = HuntRequest {
-            seeds: defect.map(|defect| defect.seeds.clone()).unwrap_or_default(),
+            seeds: defect.map_or_default(|defect| defect.seeds.clone()),
             strategy: config.strategy,
             solvers: defect.map_or(config.solvers.clone(), |defect| defect.asked(config.strategy)),
             options: None,

@@ -159,7 +159,7 @@ impl Page<'_> {
     }
 
     fn failure(&mut self, title: &str, new: &New) {
-        let symptom = new.symptom.as_ref().map(|it| format!("{it}.\n\n")).unwrap_or_default();
+        let symptom = new.symptom.as_ref().map_or_default(|it| format!("{it}.\n\n"));
         let script = fenced("smt2", &self.script(new));
         let _ = write!(self.text, "\n## {title}: {}\n\n{symptom}{script}", new.why);
         self.case(&new.name, self.failed(new));
@@ -187,7 +187,7 @@ impl Page<'_> {
     fn marked(&mut self, marked: &[&New]) {
         self.text.extend(marked.first().map(|_| "\n## Marked defects\n\n"));
         for new in marked {
-            let decision = new.find_decision().map(ToString::to_string).unwrap_or_default();
+            let decision = new.find_decision().map_or_default(ToString::to_string);
             let _ = writeln!(self.text, "- {}: {} ({})", new.name, new.why, plain(&decision));
             self.case(&new.name, Outcome::Skipped(decision));
         }

@@ -196,7 +196,11 @@ pub(super) fn may_be_known(finding: &Defect, earlier: &Earlier) -> bool {
 
 /// Whether the budget left it too large to tell its cause. A crash is told by its place.
 pub(super) fn is_unreduced(finding: &Defect) -> bool {
-    finding.unfinished || (finding.size_note.is_some() && finding.kind != FindingKind::Crash)
+    // More time would not help one whose reduction has failed, so that counts as it is.
+    let is_cut = |note: &String| note.contains("budget") || note.contains("stopped");
+
+    finding.unfinished
+        || (finding.size_note.as_ref().is_some_and(is_cut) && finding.kind != FindingKind::Crash)
 }
 
 #[cfg(test)]

@@ -305,7 +305,7 @@ pub(crate) fn replay(
     Journal::open(&directory)?;
     write_code(&directory, code)?;
     let Aftermath { triage, hunt, .. } =
-        read_summary(root)?.map(|summary| summary.aftermath).unwrap_or_default();
+        read_summary(root)?.map_or_default(|summary| summary.aftermath);
     for found in [("triage", triage), ("hunt", hunt)] {
         if let (what, Some(place)) = found {
             let place = root.join(place);

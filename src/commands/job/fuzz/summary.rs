@@ -223,11 +223,8 @@ impl Fuzzed {
             };
             lines.push(format!("  {} {assertions}", defect.name));
             if let Some(cause) = cause_of(&defect.name) {
-                let stuck = cause
-                    .function
-                    .as_ref()
-                    .map(|name| format!("; stuck in {name}"))
-                    .unwrap_or_default();
+                let stuck =
+                    cause.function.as_ref().map_or_default(|name| format!("; stuck in {name}"));
                 let scripts = counted(cause.joined.len(), "script");
                 let probable = match cause.probable {
                     0 => String::new(),
@@ -262,9 +259,8 @@ impl Fuzzed {
         } = &self.summary.aftermath;
         let (Some(count), Some(hunt)) = (wrong_answers, hunt) else { return Vec::new() };
         let hunt = self.root.join(hunt);
-        let whose = super::aftermath::whose(&self.root)
-            .map(|whose| format!(" ({whose})"))
-            .unwrap_or_default();
+        let whose =
+            super::aftermath::whose(&self.root).map_or_default(|whose| format!(" ({whose})"));
         let found = match count {
             0 => "found no wrong answer, invalid model or crash".to_owned(),
             1 => format!(

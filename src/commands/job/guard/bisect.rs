@@ -130,11 +130,8 @@ impl Bisect {
         for ((.., words), names) in &groups {
             writeln!(output, "{words}\n  {}", names.join("\n  "))?;
         }
-        let builds = self
-            .build
-            .as_ref()
-            .map(|_| format!(", {}", counted(*builds, "new build")))
-            .unwrap_or_default();
+        let builds =
+            self.build.as_ref().map_or_default(|_| format!(", {}", counted(*builds, "new build")));
         writeln!(
             output,
             "{}: tried {tried} of {}{builds}",

@@ -94,15 +94,17 @@ impl Regress {
         let mut counted_outcomes = Vec::new();
         let mut rows = Vec::new();
         let mut cases = Vec::new();
-        for (test, Tested { outcome, detail, seconds }) in tests.iter().zip(results) {
+        for (test, Tested { outcome, detail, is_wrong, seconds }) in tests.iter().zip(results) {
             let name = &test.name;
             let decision = test.find_decision(in_force());
-            let excuse = decision.filter(|_| outcome != Outcome::Pass);
+            // A wrong result on a slow defect's script has another cause.
+            let excuse =
+                decision.filter(|it| outcome != Outcome::Pass && !(is_wrong && it.cause.is_slow()));
             counted_outcomes.extend(excuse.is_none().then_some(outcome));
 
             if !self.json {
                 let word = excuse.map_or(format!("{outcome:?}").to_uppercase(), |_| "KNOWN".into());
-                let marked = decision.map(|it| format!("; marked: {it}")).unwrap_or_default();
+                let marked = decision.map_or_default(|it| format!("; marked: {it}"));
                 writeln!(output, "{word:5} {name}: {detail} ({seconds:.2} s){marked}")?;
             }
             rows.push(json!({

@@ -61,7 +61,7 @@ fn list_entries(file: &Path) -> Vec<Entry> {
     if log::split_path(file).is_some() {
         return Vec::new();
     }
-    load(file).map(|it| it.entries.clone()).unwrap_or_default()
+    load(file).map_or_default(|it| it.entries.clone())
 }
 
 /// The paths of a log's scripts, or else the file itself.

@@ -123,7 +123,7 @@ fn offer_to_resume(Standing { folder, kind, .. }: &Standing) -> Offer {
     let offer = match kind {
         Activity::Hunt(_) => Offer::of("hunt"),
         Activity::Fuzz(_) => {
-            let command = read_environment(folder).map(|it| it.command).unwrap_or_default();
+            let command = read_environment(folder).map_or_default(|it| it.command);
             Offer::of("fuzz").with_paths("--profiles", profiles_in(&command))
         }
     };

@@ -21,7 +21,7 @@ pub(super) struct Hunts {
 }
 
 impl Hunts {
-    pub(super) fn merge(runs: &[&Path]) -> anyhow::Result<Self> {
+    pub(super) fn merge(runs: &[&Path], known: &Earlier) -> anyhow::Result<Self> {
         let mut found = Vec::new();
         let mut unchecked_suspects = 0;
         for &run in runs {
@@ -30,11 +30,12 @@ impl Hunts {
 
             let solvers = read_labels(run)?;
             let own = outcome.defects.into_iter().filter(|it| it.accuses_one_of(&solvers));
-            found.extend(own.map(|finding| (run, finding)));
+            found.extend(own.map(|finding| (run, solvers[0].clone(), finding)));
         }
 
-        let groups = group_by_cause(found, |(_, finding)| Identity::of_finding(finding));
-        let mut findings: Vec<Finding> = groups.iter().filter_map(|it| summarise(it)).collect();
+        let groups = group_by_cause(found, |(.., finding)| Identity::of_finding(finding));
+        let mut findings: Vec<Finding> =
+            groups.iter().filter_map(|it| summarise(it, known)).collect();
         findings.sort_by_key(|it| std::cmp::Reverse(it.runs));
         Ok(Hunts { findings, unchecked_suspects })
     }
@@ -42,30 +43,32 @@ impl Hunts {
 
 /// The findings of a store whose view is in `folder`.
 pub(super) fn list_own(store: &Store, folder: &Path, known: &Earlier) -> Vec<Finding> {
-    let target = std::slice::from_ref(&store.setting().conditions.target);
-    let describe = |defect: &Defect| {
-        let decision = in_force().find(&Identity::of_finding(defect)).map(ToString::to_string);
-        let excuse = decision.or(known.has_settled(defect).then(|| "known".to_owned()));
-        Finding {
-            because: defect.explain(),
-            folder: defect.folder(folder).display().to_string(),
-            runs: 1,
-            fails_check: defect.accuses_one_of(target) && !defect.once && excuse.is_none(),
-            excuse,
-        }
-    };
-
-    store.findings().reports().iter().map(|it| describe(&it.defect)).collect()
+    let target = &store.setting().conditions.target;
+    store
+        .findings()
+        .reports()
+        .iter()
+        .map(|it| describe(&it.defect, folder, target, known))
+        .collect()
 }
 
-/// The findings of a group come in the order of their runs.
-fn summarise(group: &[(&Path, Defect)]) -> Option<Finding> {
-    let (run, smallest) = group.iter().min_by_key(|(_, it)| (it.once, it.bytes))?;
-    Some(Finding {
-        because: smallest.explain(),
-        fails_check: false,
-        excuse: in_force().find(&Identity::of_finding(smallest)).map(ToString::to_string),
-        folder: smallest.folder(&run.join(names::HUNT)).display().to_string(),
-        runs: group.chunk_by(|one, other| one.0 == other.0).count(),
-    })
+fn describe(defect: &Defect, folder: &Path, target: &String, known: &Earlier) -> Finding {
+    let decision = in_force().find(&Identity::of_finding(defect)).map(ToString::to_string);
+    let excuse = decision.or(known.has_settled(defect).then(|| "known".to_owned()));
+    let is_of_target = defect.accuses_one_of(std::slice::from_ref(target));
+
+    Finding {
+        because: defect.explain(),
+        folder: defect.folder(folder).display().to_string(),
+        runs: 1,
+        fails_check: is_of_target && !defect.once && excuse.is_none(),
+        excuse,
+    }
+}
+
+/// The findings of a group come in the order of their runs, each with its run's target.
+fn summarise(group: &[(&Path, String, Defect)], known: &Earlier) -> Option<Finding> {
+    let (run, target, smallest) = group.iter().min_by_key(|(.., it)| (it.once, it.bytes))?;
+    let runs = group.chunk_by(|one, other| one.0 == other.0).count();
+    Some(Finding { runs, ..describe(smallest, &run.join(names::HUNT), target, known) })
 }

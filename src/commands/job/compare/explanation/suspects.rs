@@ -73,7 +73,7 @@ fn note_proof(row: &mut Row, outcome: &Outcome, solvers: Pair<&str>) {
         solvers.map(|solver| proofs.iter().any(|it| it.solvers.iter().any(|it| it == solver)));
 
     match (is_wrong.target, is_wrong.reference) {
-        (true, false) => row.refute(Role::Target, solvers.target),
+        (true, _) => row.refute(Role::Target, solvers.target),
         (false, true) => row.refute(Role::Reference, solvers.reference),
         _ => {}
     }
