@@ -246,11 +246,8 @@ mod tests {
     fn every_verb_has_two_examples_and_they_are_read() {
         let command = CommandLine::command();
         for verb in command.get_subcommands() {
-            let help = verb
-                .get_after_long_help()
-                .map(ToString::to_string)
-                .unwrap_or_default()
-                .replace("\\\n", "");
+            let help =
+                verb.get_after_long_help().map_or_default(ToString::to_string).replace("\\\n", "");
             let mut examples = 0;
             for line in help.lines().filter(|line| !line.trim_start().starts_with('#')) {
                 let Some((_, call)) = line.split_once("mulstringfuzz ") else { continue };

@@ -164,7 +164,7 @@ impl Console {
     /// A plain line about the run.
     fn run_line(&self, silence: Duration) {
         self.plain_line(silence, || {
-            self.standing.lock().shown().as_ref().map(plain_line).unwrap_or_default()
+            self.standing.lock().shown().as_ref().map_or_default(plain_line)
         });
     }
 

@@ -64,8 +64,7 @@ impl Discovery {
         let (moments, end) =
             moments(&read_rows(&root.join(names::EVALUATIONS))?, &read_lessons(root)?);
         let defects = crate::defects::store::Store::read(root)?
-            .map(|store| store.confirmed_script_ids())
-            .unwrap_or_default();
+            .map_or_default(|store| store.confirmed_script_ids());
         Ok(Self::of(defects, &moments, end))
     }
 

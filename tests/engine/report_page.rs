@@ -224,7 +224,8 @@ fn runs_with_different_settings_are_never_pooled() {
     }
     let runs = ["1", "2", "3"].map(|it| folder.path().join(it));
 
-    let (_, page) = report(&runs.each_ref().map(|it| it.as_path()), &folder.path().join("out"));
+    let (_, page) =
+        report(&runs.each_ref().map(std::path::PathBuf::as_path), &folder.path().join("out"));
     has(&page, &["2 runs of paper (mutation 0.25); 1 run of paper (mutation 0.75)"]);
 }
 

@@ -155,7 +155,7 @@ fn as_typed(word: &str) -> String {
 /// The name at this place of `a` to `z`, `aa`, `ab`…
 pub fn short_name(place: usize) -> String {
     let letter = char::from(b'a' + (place % 26) as u8);
-    let before = (place / 26).checked_sub(1).map(short_name).unwrap_or_default();
+    let before = (place / 26).checked_sub(1).map_or_default(short_name);
     format!("{before}{letter}")
 }
 

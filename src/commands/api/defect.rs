@@ -28,10 +28,7 @@ pub(super) fn defects_in(root: &Path, folder: &str) -> anyhow::Result<Vec<Defect
     let mut defects: Vec<Defect> = numbered
         .map(|(number, cause)| Defect {
             number,
-            cause: cause
-                .reported_key(store.entries())
-                .map(|key| key.to_string())
-                .unwrap_or_default(),
+            cause: cause.reported_key(store.entries()).map_or_default(|key| key.to_string()),
             script: store.entries()[cause.best].failing().into_owned(),
             report: root.join(folder).join(format!("{number:03}")).join(REPORT),
         })

@@ -21,7 +21,7 @@ pub(super) struct Paths {
 
 impl Paths {
     pub(super) fn of(matches: &ArgMatches) -> Self {
-        let mut paths = matches.subcommand().map(|(_, verb)| Paths::of(verb)).unwrap_or_default();
+        let mut paths = matches.subcommand().map_or_default(|(_, verb)| Paths::of(verb));
 
         for id in matches.ids() {
             let Ok(Some(values)) = matches.try_get_many::<PathBuf>(id.as_str()) else { continue };

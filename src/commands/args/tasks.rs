@@ -31,7 +31,7 @@ const HELP: (&str, &str) = ("help", "Print this message or the help of a subcomm
 /// The command with a help page that groups its subcommands.
 pub(super) fn grouped(command: Command) -> Command {
     let row = |it: &Command| {
-        (it.get_name().to_owned(), it.get_about().map(ToString::to_string).unwrap_or_default())
+        (it.get_name().to_owned(), it.get_about().map_or_default(ToString::to_string))
     };
     let listed = TASKS.map(|(task, names)| {
         (

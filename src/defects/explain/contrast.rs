@@ -59,8 +59,7 @@ impl Contrast {
             (only(&slow_text, &fast_text), only(&fast_text, &slow_text));
         let sampled =
             sampler.sample(target, &fast_text, limit, &Meter::default(), interrupt)?.stacks.ok();
-        let functions =
-            location.stacks().zip(sampled.as_ref()).map(hot_functions).unwrap_or_default();
+        let functions = location.stacks().zip(sampled.as_ref()).map_or_default(hot_functions);
         let same_meaning = canonical_hash(slow) == canonical_hash(fast);
         Ok(Contrast { same_meaning, only_in_slow, only_in_fast, functions })
     }

@@ -74,7 +74,7 @@ impl Explainer {
             Ok(counting) => (&counting.0, &counting.1),
             Err(reason) => return Ok(WhereTime::NotCounted { reason: reason.clone() }),
         };
-        let label = observe.instrumented.as_ref().map(|it| it.solver.label()).unwrap_or_default();
+        let label = observe.instrumented.as_ref().map_or_default(|it| it.solver.label());
         Ok(match hot(observe, table, slow, fast, interrupt)? {
             Some(hot) => WhereTime::Counted(hot),
             None => WhereTime::NotCounted {

@@ -76,7 +76,7 @@ pub(crate) fn hot(
         let (file, line) = instrumented.map.location(slot);
         (file.to_owned(), line)
     };
-    let before = fast.as_ref().map(profile).unwrap_or_default();
+    let before = fast.as_ref().map_or_default(profile);
     Ok(Some(Hot {
         instrumented: instrumented.solver.label(),
         limit_seconds: observe.limit.as_secs_f64(),

@@ -141,7 +141,7 @@ impl Location {
 
     /// The functions that have a measurable share of the samples.
     pub(crate) fn list_functions(&self) -> Vec<String> {
-        self.stacks().map(Stacks::shares).unwrap_or_default().into_keys().collect()
+        self.stacks().map_or_default(Stacks::shares).into_keys().collect()
     }
 
     pub(super) fn stacks(&self) -> Option<&Stacks> {

@@ -216,7 +216,9 @@ mod tests {
 
     fn list(facts: &[Fact]) -> Vec<String> {
         let mut findings = Findings::default();
-        facts.iter().for_each(|it| findings.apply(it.clone()));
+        for fact in facts {
+            findings.apply(fact.clone());
+        }
 
         let describe = |it: &Defect| format!("{} {} {}", it.number, it.seed, it.times);
         findings.list_defects().iter().map(describe).collect()

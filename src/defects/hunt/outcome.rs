@@ -341,7 +341,7 @@ impl Outcome {
 impl Defect {
     /// Its line of progress.
     pub(crate) fn describe(&self) -> String {
-        let note = self.size_note.as_ref().map(|note| format!(" ({note})")).unwrap_or_default();
+        let note = self.size_note.as_ref().map_or_default(|note| format!(" ({note})"));
         format!("{}: {}; {} bytes{note}", self.number, self.because, self.bytes)
     }
 

@@ -130,10 +130,14 @@ impl Tally {
     /// Adds what a check of one suspect has counted.
     pub(crate) fn add(&mut self, other: Tally) {
         fn sum<K: Ord>(counts: &mut BTreeMap<K, u64>, others: BTreeMap<K, u64>) {
-            others.into_iter().for_each(|(key, count)| *counts.entry(key).or_default() += count);
+            for (key, count) in others {
+                *counts.entry(key).or_default() += count;
+            }
         }
         fn sum_each<K: Ord>(counts: &mut BySolver<K>, others: BySolver<K>) {
-            others.into_iter().for_each(|(key, it)| sum(counts.entry(key).or_default(), it));
+            for (key, it) in others {
+                sum(counts.entry(key).or_default(), it);
+            }
         }
         type BySolver<K> = BTreeMap<String, BTreeMap<K, u64>>;
 

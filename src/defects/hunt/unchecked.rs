@@ -189,7 +189,7 @@ fn list_leads<'a>(outcome: &'a Outcome, checked: &'a [SuspectRow]) -> Vec<Lead<'
     for finding in outcome.defects.iter().filter(|it| !it.unfinished && !it.once) {
         let repeated = outcome.seen.iter().filter(|it| it.defect == finding.number);
         let names: BTreeSet<&String> = repeated.map(|it| &it.seed).chain([&finding.seed]).collect();
-        let mut operators = finding.likeness.as_ref().map(Likeness::operators).unwrap_or_default();
+        let mut operators = finding.likeness.as_ref().map_or_default(Likeness::operators);
         operators.extend(finding.operators.iter().map(String::as_str));
         if operators.is_empty() && names.len() < QUORUM {
             continue;

@@ -19,7 +19,7 @@ pub(crate) fn name_command(message: &str, printed: &str) -> String {
         let end: usize = printed.split_inclusive('\n').take(line).map(str::len).sum();
         label_commands(printed).take_while(|(start, _)| *start < end).last()
     });
-    let label = label.map(|(_, label)| label).unwrap_or_default();
+    let label = label.map_or_default(|(_, label)| label);
     format!("{}{label}{}", &message[..place.start], &message[place.end..])
 }
 

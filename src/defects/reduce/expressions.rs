@@ -20,10 +20,8 @@ impl Search<'_> {
             let mut edits = edits(self.best(), &tokens).into_iter().enumerate().skip(tried);
             loop {
                 let Some((number, (place, by))) = edits.next() else { return Ok(()) };
-                let patch = vec![(
-                    tokens.span(place),
-                    by.map(|it| tokens.words(it).join(" ")).unwrap_or_default(),
-                )];
+                let patch =
+                    vec![(tokens.span(place), by.map_or_default(|it| tokens.words(it).join(" ")))];
                 let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
                 let Ok((candidate, _)) = parse_keeping(&tokens.patched_text([&patch]), "", options)
                 else {

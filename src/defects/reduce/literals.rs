@@ -135,7 +135,7 @@ fn plainer(terms: &mut Terms, term: TermId, operator: &str) -> Option<TermId> {
             let inner = if is(terms, other, "true") {
                 one
             } else {
-                Some(other).filter(|_| is(terms, one, "true"))?
+                is(terms, one, "true").then_some(other)?
             };
             terms.applied("not", &[inner])
         }

@@ -97,7 +97,7 @@ pub(crate) fn candidate_report(
          in {seconds:.3} s\n\n\
          Found by the search (script {id}, generation {generation}), whose times are only \
          indicative. {clues}Not confirmed{why}.\n\n{script}",
-        clues = clues.map(|it| format!("{it} ")).unwrap_or_default(),
+        clues = clues.map_or_default(|it| format!("{it} ")),
         limit = round_seconds(search.limit_seconds),
         answer = search.reference.answer,
         seconds = search.reference.cpu_seconds,

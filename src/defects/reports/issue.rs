@@ -62,7 +62,7 @@ pub(crate) struct Issue<'a> {
 
 impl Issue<'_> {
     fn title(&self) -> String {
-        let logic = self.logic.map(|logic| format!("{logic} ")).unwrap_or_default();
+        let logic = self.logic.map_or_default(|logic| format!("{logic} "));
         plain(&format!("{}; a {logic}script of {} bytes", self.title, self.script.len()))
     }
 

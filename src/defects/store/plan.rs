@@ -66,6 +66,7 @@ pub(crate) struct Plan {
 
 /// Where a run stands.
 #[derive(Clone, Copy, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "a run may want each of them by itself")]
 pub(crate) struct Searched {
     /// CPU seconds of its evaluations.
     pub(crate) seconds: f64,

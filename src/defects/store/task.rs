@@ -254,7 +254,7 @@ impl Store {
         }
 
         let key = cause.reported_key(&self.entries);
-        let key = key.map(|key| format!(": {key}")).unwrap_or_default();
+        let key = key.map_or_default(|key| format!(": {key}"));
         let refusal = entry.judged.as_ref().and_then(|judged| judged.refusal());
         match (step, refusal) {
             (Step::Confirm | Step::Repeat, Some(refusal)) => {

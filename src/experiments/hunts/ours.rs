@@ -72,7 +72,7 @@ fn recorded(
     let Some(reduction) = reduction.filter(|_| !interrupt.is_set()) else {
         let ended = "the finding did not reproduce".to_owned();
         let record = External { succeeded: false, ended, cpu_seconds, candidates: None, said };
-        return Ok(Some(record).filter(|_| !interrupt.is_set()));
+        return Ok((!interrupt.is_set()).then_some(record));
     };
     let text = reduction.script.to_text(asked.dialect).unwrap_or_default();
     write_atomically(&folder.join(names::REDUCED), text.as_bytes())?;

@@ -199,7 +199,7 @@ impl Slurm {
         waits_for: &[u64],
     ) -> Result<u64, ExperimentError> {
         let root = absolute(folder.root());
-        let name = jobs.submissions.last().map(|last| last.name.clone()).unwrap_or_default();
+        let name = jobs.submissions.last().map_or_default(|last| last.name.clone());
         let batch = self.batch(&root, &name, folder, &[]);
         let script = folder
             .write(&Path::new(names::SLURM).join(names::TABLES), batch.tables().as_bytes())?;

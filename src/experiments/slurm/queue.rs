@@ -110,7 +110,7 @@ fn job(line: &str) -> Option<Job> {
     });
     Some(Job {
         id,
-        tasks: field("ArrayTaskId").map(expand).unwrap_or_default(),
+        tasks: field("ArrayTaskId").map_or_default(expand),
         name: field("JobName")?.to_owned(),
         state: field("JobState")?.to_owned(),
         reason: field("Reason").filter(|reason| *reason != "None").map(str::to_owned),

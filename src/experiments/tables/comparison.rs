@@ -82,7 +82,7 @@ fn table(collected: &Collected<'_>, column: &Column) -> Table {
             share(effect),
             effect_in_words(effect, values.len().min(of_baseline.len())).to_owned(),
         ]);
-        let number = |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
+        let number = |value: Option<f64>| value.map_or_default(|value| value.to_string());
         records.push(vec![
             arm.arm.name.clone(),
             values.len().to_string(),

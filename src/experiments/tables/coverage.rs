@@ -193,7 +193,7 @@ fn only_here(covering: &Covering<'_>) -> Result<Table, CoverageError> {
                 vec![one.arm.name.clone(), other.arm.name.clone(), beyond.len().to_string()];
             record.extend(
                 [lines, least, functions, branches]
-                    .map(|value| value.map(|it| it.to_string()).unwrap_or_default()),
+                    .map(|value| value.map_or_default(|it| it.to_string())),
             );
             records.push(record);
         }

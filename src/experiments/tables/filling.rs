@@ -41,7 +41,7 @@ impl<T: Copy> Filling<'_, T> {
         key: &str,
         cell: impl Fn(T) -> Option<V>,
     ) -> &mut Self {
-        self.store(key, |item| cell(item).map(|it| it.to_string()).unwrap_or_default())
+        self.store(key, |item| cell(item).map_or_default(|it| it.to_string()))
     }
 
     /// Adds the same column to both.

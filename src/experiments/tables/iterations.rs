@@ -73,8 +73,7 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
                 .0
                 .push(row(&|cell| said(cell, cell.seconds.map(|seconds| grouped(seconds, 2)))));
             for (cell, assertions) in cells.iter().zip(&assertions) {
-                let number =
-                    |value: Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
+                let number = |value: Option<f64>| value.map_or_default(|value| value.to_string());
                 let start = [
                     name.to_owned(),
                     depth.to_string(),

@@ -45,7 +45,7 @@ pub(crate) fn floats(table: &Table) -> String {
 /// The columns after the first, in blocks that fit beside it.
 fn split_columns(table: &Table) -> Vec<Range<usize>> {
     let width = |column| measure_column(table, column).min(WIDEST_CELL);
-    let mut blocks = vec![1..1];
+    let mut blocks = vec![Range { start: 1, end: 1 }];
     let mut used = width(0);
 
     for column in 1..table.headings.len() {

@@ -152,7 +152,7 @@ impl<'a> Tables<'a> {
             (Some(summary), _) if json => summary.json.clone() + "\n",
             (Some(summary), _) => summary.markdown.clone(),
             (None, Some(first)) if json => serde_json::to_string_pretty(&first.json())? + "\n",
-            (None, first) => first.map(|first| Format::Markdown.of(first)).unwrap_or_default(),
+            (None, first) => first.map_or_default(|first| Format::Markdown.of(first)),
         })
     }
 

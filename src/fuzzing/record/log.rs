@@ -291,12 +291,8 @@ impl ObservationLog {
             return Ok(());
         }
         let observation = Box::new(ObservationHead::new(evaluated, trace_lines));
-        let counts = evaluated
-            .observation
-            .coverage
-            .as_ref()
-            .map(|counts| counts.encode())
-            .unwrap_or_default();
+        let counts =
+            evaluated.observation.coverage.as_ref().map_or_default(|counts| counts.encode());
         let Some(details) = details else {
             return self.append(&FrameHead::Observation { spent, observation }, &counts);
         };

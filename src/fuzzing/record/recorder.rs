@@ -199,7 +199,7 @@ impl Recorder {
     /// of a new run, or of one whose summary cannot be read.
     pub(crate) fn afterwards(&self) -> (Aftermath, f64) {
         let summary = read_summary(self.directory.root()).ok().flatten();
-        summary.map(|summary| (summary.aftermath, summary.afterwards_seconds)).unwrap_or_default()
+        summary.map_or_default(|summary| (summary.aftermath, summary.afterwards_seconds))
     }
 
     /// What the run had used when it stopped last: the log does not have what was confirmed after

@@ -228,9 +228,5 @@ fn with_evaluations(
 /// again.
 fn recorded_blocks(row: &EvaluationRow, recorder: &Recorder) -> Result<Vec<u32>, FuzzRunError> {
     let Ok(fingerprint) = u128::from_str_radix(&row.fingerprint, 16) else { return Ok(Vec::new()) };
-    Ok(recorder
-        .log()
-        .find(fingerprint)?
-        .map(|found| found.details.behaviour.blocks)
-        .unwrap_or_default())
+    Ok(recorder.log().find(fingerprint)?.map_or_default(|found| found.details.behaviour.blocks))
 }

@@ -47,6 +47,7 @@ impl<'a> Source<'a> {
 
 /// The solvers that examine candidates, and what the run wants of them.
 #[derive(Clone, Copy)]
+#[expect(clippy::struct_excessive_bools, reason = "a run may want each of them by itself")]
 pub(crate) struct Examiner<'a> {
     pub(crate) solvers: &'a dyn Examine,
     pub(crate) learns: bool,

@@ -112,11 +112,8 @@ pub(super) fn run(
         .lines()
         .rev()
         .find_map(|line| line.strip_prefix("(:rlimit ")?.strip_suffix(')')?.parse().ok());
-    let counters = output
-        .find("\n(:")
-        .filter(|_| counts)
-        .map(|at| statistics(&output[at..]))
-        .unwrap_or_default();
+    let counters =
+        output.find("\n(:").filter(|_| counts).map_or_default(|at| statistics(&output[at..]));
     let has_used_up = work.zip(most_work).is_some_and(|(work, most)| work >= most);
     let answer = if asking.is_some() && answer.is_refusal() {
         without_model(target, &run, &output)

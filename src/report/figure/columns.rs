@@ -27,7 +27,7 @@ impl<T: Copy> Columns<T> {
 
     /// Adds a column that is empty where there is no value.
     pub(crate) fn store_some<V: Display>(self, key: &str, cell: impl Fn(T) -> Option<V>) -> Self {
-        self.store(key, |item| cell(item).map(|it| it.to_string()).unwrap_or_default())
+        self.store(key, |item| cell(item).map_or_default(|it| it.to_string()))
     }
 
     pub(crate) fn finish(self) -> Data {

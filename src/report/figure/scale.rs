@@ -104,7 +104,7 @@ impl Scale {
             let nearest = ticks.iter().min_by(|one, other| {
                 (one.value - value).abs().total_cmp(&(other.value - value).abs())
             });
-            nearest.map(|tick| tick.label.clone()).unwrap_or_default()
+            nearest.map_or_default(|tick| tick.label.clone())
         }
     }
 

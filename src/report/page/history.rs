@@ -18,7 +18,7 @@ pub(super) fn render(history: &History<'_>) -> Markup {
     let table = Table::of(&history.causes)
         .column("defect", |it| Cell::tight(&format!("{:03}", it.number)))
         .column("cause", |it| Cell::html(prose(&it.first().title)))
-        .column("came in night", |it| came(it))
+        .column("came in night", came)
         .column("fixed in night", |it| Cell::tight(it.fixed.map_or("", |night| &night.name)))
         .column("decision", |it| Cell::html(html! { @if let Some(it) = it.decision { (render_decision(it)) } }))
         .below(|it| {

@@ -109,7 +109,7 @@ impl Study {
         for arm in &mut self.arms {
             let mut planned = self.experiments.iter().flat_map(|it| &it.folder.plan.arms);
             let own = planned.find(|own| own.name == arm.name);
-            arm.swept = own.map(|it| it.swept.clone()).unwrap_or_default();
+            arm.swept = own.map_or_default(|it| it.swept.clone());
 
             if has_populations {
                 arm.swept.insert("population".into(), arm.runs[0].config.population.to_string());

@@ -542,5 +542,5 @@ fn a_newer_format_is_refused_and_left_as_it_is() {
             "{words}: {said}"
         );
     }
-    assert!(left.contents("") == before);
+    assert_eq!(left.contents(""), before);
 }

@@ -351,7 +351,7 @@ fn nesting_of_100_000_levels_is_read_checked_and_printed() {
             print(&script, Dialect::SmtLib26, &PrintOptions::default()).unwrap_or_default();
         let again = parse(&printed, "deep", &ParseOptions::default())
             .unwrap_or_else(|error| panic!("{error}"));
-        assert!(again == script);
+        assert_eq!(again, script);
     }
     never_panics(&"(".repeat(depth));
     never_panics(&format!("(set-info :x {}{})", "(".repeat(depth), ")".repeat(depth)));

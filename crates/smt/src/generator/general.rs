@@ -114,8 +114,7 @@ impl General {
 impl Generator for General {
     fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng) {
         *script = pick(rng, &self.plain)
-            .map(|vocabulary| script_of(vocabulary, |_| true, rng))
-            .unwrap_or_default();
+            .map_or_default(|vocabulary| script_of(vocabulary, |_| true, rng));
     }
 }
 

@@ -181,7 +181,7 @@ impl VariableSets {
     ) -> VariableSet {
         let (first_of_a, bits_of_a) = self.node(a).span();
         let (first_of_b, bits_of_b) = self.node(b).span();
-        let differing = (u32::BITS - (first_of_a ^ first_of_b).leading_zeros()) as u8;
+        let differing = (first_of_a ^ first_of_b).bit_width() as u8;
         let bits = differing.max(bits_of_a).max(bits_of_b);
         let first = clear_lowest(first_of_a, bits);
 

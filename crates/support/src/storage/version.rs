@@ -80,7 +80,7 @@ mod tests {
         assert_eq!(std::fs::read_to_string(&file).expect("the file"), "mulstringfuzz 8\n");
         let refusal = |text: &str| {
             std::fs::write(&file, text).expect("writable");
-            check(folder).err().map(|error| error.to_string()).unwrap_or_default()
+            check(folder).err().map_or_default(|error| error.to_string())
         };
         assert_eq!(refusal("7 columns"), "");
         assert!(refusal("mulstringfuzz x").contains("format is damaged"));

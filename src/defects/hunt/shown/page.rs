@@ -55,7 +55,7 @@ impl Shown<'_> {
 
     /// The assignment that satisfies the script; empty if none is known.
     pub(crate) fn assignment(&self) -> String {
-        self.witness.as_ref().map(Witness::model).unwrap_or_default()
+        self.witness.as_ref().map_or_default(Witness::model)
     }
 
     fn last_answers(&self) -> &[Testimony] {

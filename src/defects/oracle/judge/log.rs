@@ -70,7 +70,7 @@ impl RunLog {
     }
 
     pub(crate) fn take_unsaved(&self) -> Vec<(Key, Run)> {
-        self.0.lock().unsaved.as_mut().map(std::mem::take).unwrap_or_default()
+        self.0.lock().unsaved.as_mut().map_or_default(std::mem::take)
     }
 
     pub(crate) fn add_saved(&self, key: Key, run: Run) {

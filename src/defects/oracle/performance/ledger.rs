@@ -97,7 +97,7 @@ impl RunRow {
             self.solver.clone(),
             self.version.clone(),
             self.command.clone(),
-            self.seed.map(|seed| seed.to_string()).unwrap_or_default(),
+            self.seed.map_or_default(|seed| seed.to_string()),
             self.limit_seconds.to_string(),
             self.timed.answer.name().to_owned(),
             format!("{:.6}", self.timed.cpu_seconds),

@@ -70,7 +70,7 @@ impl Prover for Fake {
         let (answer, cpu_seconds, output) = (self.answer)(question);
         let timed =
             Timed { answer, cpu_seconds, wall_seconds: cpu_seconds, peak_memory_bytes: 20_000_000 };
-        let seed = question.seed.map(|seed| format!(" seed={seed}")).unwrap_or_default();
+        let seed = question.seed.map_or_default(|seed| format!(" seed={seed}"));
         let command = format!("{}{seed} instance.smt2", self.name);
         Ok(Reply { timed, command, output: output.to_owned() })
     }

@@ -270,7 +270,7 @@ impl Property for Slow<'_> {
         interrupt: &Interrupt,
     ) -> Result<Vec<usize>, OracleError> {
         self.meter.unsat_core(
-            Some(self.reference).filter(|_| self.has_reference()),
+            self.has_reference().then_some(self.reference),
             script,
             self.settings.limit,
             interrupt,

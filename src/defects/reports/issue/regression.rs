@@ -187,7 +187,7 @@ impl fmt::Display for History {
         };
 
         let Trial { version: good, seconds, .. } = &self.older[last_good];
-        let seconds = seconds.map(|seconds| format!(" ({seconds:.2} s)")).unwrap_or_default();
+        let seconds = seconds.map_or_default(|seconds| format!(" ({seconds:.2} s)"));
         let bad = self.describe_first_bad(last_good);
         write!(f, "{verdict}. Last working version: {good}{seconds}; {bad}.{counts}")
     }

@@ -52,7 +52,7 @@ impl Issue<'_> {
             }
             _ => String::new(),
         };
-        let earlier = cause.onset.as_ref().map(Onset::describe_earlier).unwrap_or_default();
+        let earlier = cause.onset.as_ref().map_or_default(Onset::describe_earlier);
         let versions = format!("{history}{earlier}{}", self.describe_other_versions());
         let context = [vec![versions], cause.describe_quick_runs()].concat().join(" ");
 

@@ -97,7 +97,7 @@ fn describe_operator(name: &str, script: Option<&Script>) -> String {
         return format!("{} with an argument that is not a literal", code(name));
     }
 
-    let spellings = script.map(|script| spellings(name, script)).unwrap_or_default();
+    let spellings = script.map_or_default(|script| spellings(name, script));
     if spellings.is_empty() || spellings.contains(name) {
         return code(name);
     }

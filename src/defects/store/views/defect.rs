@@ -146,7 +146,7 @@ fn cause_report(
         diagnosis: diagnosis.or_else(|| explained?.diagnosis.clone()),
         onset: onset.or_else(|| explained?.onset.clone()),
         onset_as_found: as_found.and_then(|it| it.onset.clone()),
-        cures: explained.map(|it| it.cures.clone()).unwrap_or_default(),
+        cures: explained.map_or_default(|it| it.cures.clone()),
         quick_twin: explained
             .zip(best.confirmation())
             .and_then(|(it, confirmed)| find_quick(&it.variants, &confirmed.answer))

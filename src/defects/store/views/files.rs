@@ -188,7 +188,7 @@ pub(crate) fn withdrawn_in(out: &Path) -> BTreeMap<u32, String> {
     struct Listed {
         withdrawn: BTreeMap<u32, String>,
     }
-    read_json::<Listed>(&out.join(JSON)).ok().flatten().map(|it| it.withdrawn).unwrap_or_default()
+    read_json::<Listed>(&out.join(JSON)).ok().flatten().map_or_default(|it| it.withdrawn)
 }
 
 /// The files of the triage in `out` that people read: the list, then the reports of the defects

@@ -105,10 +105,9 @@ fn literals(sort: Sort, fragment: &Fragment) -> Vec<Literal> {
         Sort::REAL => {
             [0, 1].map(|number| Value::Real(num_bigint::BigInt::from(number).into())).into()
         }
-        _ => sort
-            .width()
-            .map(|width| [0, 1].map(|bits| Value::bits(width, bits)).into())
-            .unwrap_or_default(),
+        _ => {
+            sort.width().map_or_default(|width| [0, 1].map(|bits| Value::bits(width, bits)).into())
+        }
     };
     if !values.is_empty() {
         return values.into_iter().map(Literal::Value).collect();

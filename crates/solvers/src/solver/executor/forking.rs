@@ -206,8 +206,7 @@ impl Forking {
             return Ok(None);
         }
         let warm_up = kind.header.as_deref().zip(self.warm_up);
-        let preamble =
-            warm_up.map(|(header, warm_up)| warm_up.preamble(header)).unwrap_or_default();
+        let preamble = warm_up.map_or_default(|(header, warm_up)| warm_up.preamble(header));
         let command = Command {
             arguments: kind.arguments.clone(),
             environment: kind.environment.clone(),

@@ -13,8 +13,7 @@ impl Solver {
             let command = self.task("", RunOptions::default()).command;
             Server::start(command, Mode::SingleScript, None, "", interrupt).ok()
         };
-        let loaded =
-            self.is_served().then(start).flatten().map(|it| it.mapped_files()).unwrap_or_default();
+        let loaded = self.is_served().then(start).flatten().map_or_default(|it| it.mapped_files());
         let family = self.profile.family();
         let name = if family.starts_with("z3") { "z3" } else { family };
         let is_own =

@@ -39,7 +39,7 @@ struct State {
 
 impl State {
     fn charge_own_work(&mut self) {
-        let now = ClockId::CLOCK_THREAD_CPUTIME_ID.now().map(Duration::from).unwrap_or_default();
+        let now = ClockId::CLOCK_THREAD_CPUTIME_ID.now().map_or_default(Duration::from);
         let before = self.thread_times.insert(std::thread::current().id(), now);
         self.own_spent += now.saturating_sub(before.unwrap_or(now));
     }

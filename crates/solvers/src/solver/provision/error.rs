@@ -101,7 +101,7 @@ pub enum ProvisionError {
     /// The solver failed its self-test.
     #[error(
         "{spec} does not work: it answers {answer} to {what}{}",
-        hint.map(|hint| format!("; {hint}")).unwrap_or_default()
+        hint.map_or_default(|hint| format!("; {hint}"))
     )]
     Unhealthy {
         /// The solver.
