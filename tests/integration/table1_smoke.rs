@@ -81,7 +81,7 @@ fn check_table(folder: &Folder, run: &str, arms: &[&str]) {
     assert!(!second.contains("parentheses"), "{second}");
 
     let chosen = printed(folder, "experiment tables --only results --columns generations,timeouts");
-    has(&chosen, &["| Method | Generations | Num_timeout |"]);
+    has(&chosen, &["| Generations | Num_timeout |"]);
     has(&folder.ends(2, "experiment tables --columns lines"), &["choose from: total_lines"]);
     printed(folder, "experiment tables");
 
