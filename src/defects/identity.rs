@@ -1,5 +1,5 @@
-//! What stays of a cause from one run and build to the next. Known findings, decisions and the
-//! history of nights all go by it.
+//! What stays of a cause from one run and build to the next. Known findings, decisions, the
+//! history of nights, `status` and the page's cards all go by it.
 //!
 //! It joins less than a store does, which can run the solvers. In doubt two causes differ, because
 //! a known one must not hide a new one.
@@ -25,12 +25,15 @@ use msf_support::storage::{names, read_json};
 
 /// What a solver prints for any stack overflow, null pointer or uncaught exception.
 const VAGUE_MESSAGES: [&str; 3] = ["segfault", "Segmentation fault", "terminate"];
+/// The kinds that are no finding's.
+const SLOW: &str = "slow";
+const GROWING: &str = "growing";
 
 /// It has none of a user's words.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub(crate) struct Identity {
-    /// `slow`, `growing`, or what is wrong.
+    /// [`SLOW`], [`GROWING`], or what is wrong. Users edit it, so it may be any word.
     kind: String,
     /// Of a finding: who is wrong, without versions and folders.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -60,7 +63,7 @@ impl Identity {
         let script = parse_lenient(text, "", &ParseOptions::default()).ok();
         let shape = script.as_ref().map(|it| format!("{:032x}", shape(it)));
 
-        let kind = if growth.is_some() { "growing" } else { "slow" }.to_owned();
+        let kind = if growth.is_some() { GROWING } else { SLOW }.to_owned();
         let Some(cause) = cause else { return Identity { kind, shape, ..Identity::default() } };
 
         let chain = growth.and_then(|it| it.chain.as_ref()).filter(|it| it.not_counted.is_none());
@@ -75,6 +78,13 @@ impl Identity {
             changed_function: cause.changed_function.clone(),
             cure: cure.map(|it| it.argument.clone()),
         }
+    }
+
+    /// The same with the script in the defect's folder.
+    pub(crate) fn of_defect_in(cause: Option<&CauseReport>, folder: &Path) -> Option<Self> {
+        let mut files = [names::REDUCED, SCRIPT].into_iter();
+        let script = files.find_map(|it| std::fs::read_to_string(folder.join(it)).ok())?;
+        Some(Identity::of_defect(cause, &script))
     }
 
     pub(crate) fn of_finding(finding: &Defect) -> Self {
@@ -130,14 +140,12 @@ impl Identity {
         }
 
         let cause = read(REPORT_JSON).and_then(|it| it.cause);
-        let mut files = [names::REDUCED, SCRIPT].into_iter();
-        let script = files.find_map(|it| std::fs::read_to_string(folder.join(it)).ok())?;
         let title = cause.as_ref().map_or_else(|| "slow".to_owned(), CauseReport::headline);
-        Some((Identity::of_defect(cause.as_ref(), &script), without_paths(&title, &[])))
+        Some((Identity::of_defect_in(cause.as_ref(), folder)?, without_paths(&title, &[])))
     }
 
     pub(crate) fn is_slow(&self) -> bool {
-        ["slow", "growing"].contains(&self.kind.as_str())
+        [SLOW, GROWING].contains(&self.kind.as_str())
     }
 
     /// The same cause in whichever solver.
@@ -162,7 +170,7 @@ impl Identity {
         }
 
         // Load can move a loop's repeating caller, but not a message.
-        let by_message = compare(|it| &it.fault).filter(|_| self.kind != "growing");
+        let by_message = compare(|it| &it.fault).filter(|_| self.kind != GROWING);
         if let Some(is_same) = compare(|it| &it.changed_function).or(by_message) {
             return is_same;
         }
@@ -196,6 +204,41 @@ pub(crate) fn group_by_cause<T>(
         }
     }
     groups.into_iter().map(|(_, group)| group).collect()
+}
+
+/// A slow defect of one of several runs.
+pub(crate) struct OfRun<'a> {
+    pub(crate) run: &'a Path,
+    pub(crate) target: &'a str,
+    pub(crate) identity: Identity,
+}
+
+/// The positions of each cause's defects, in the order given. Defects of different targets are
+/// never joined, and neither are those of one run: the run has more evidence.
+pub(crate) fn group_across_runs(defects: &[OfRun<'_>]) -> Vec<Vec<usize>> {
+    // The fewest operators start the causes, so that the count does not depend on the caller's
+    // order.
+    let mut ordered: Vec<(usize, &OfRun<'_>)> = defects.iter().enumerate().collect();
+    ordered.sort_by_key(|&(_, it)| (it.identity.operators.len(), &it.identity, it.run));
+
+    let mut causes: Vec<Vec<usize>> = Vec::new();
+    for (position, defect) in ordered {
+        let may_join =
+            |&it: &usize| defects[it].run != defect.run && defects[it].target == defect.target;
+        let is_same = |cause: &&mut Vec<usize>| {
+            cause.iter().all(may_join) && defects[cause[0]].identity.is_same_as(&defect.identity)
+        };
+        match causes.iter_mut().find(is_same) {
+            Some(cause) => cause.push(position),
+            None => causes.push(vec![position]),
+        }
+    }
+
+    for cause in &mut causes {
+        cause.sort_unstable();
+    }
+    causes.sort();
+    causes
 }
 
 #[cfg(test)]
@@ -237,6 +280,18 @@ mod tests {
             assert!(!known.is_same_as(&crash("cvc5", &["+", "div"])));
             assert!(!crash("cvc5", &[]).is_same_as(&crash("cvc5", &[])));
         }
+    }
+
+    #[test]
+    fn one_cause_is_joined_only_across_the_runs_of_one_target() {
+        let defects =
+            [("a", "z3"), ("a", "z3"), ("b", "cvc5"), ("c", "z3")].map(|(run, target)| OfRun {
+                run: Path::new(run),
+                target,
+                identity: Identity::of_likeness("1", None),
+            });
+
+        assert_eq!(group_across_runs(&defects), [vec![0, 3], vec![1], vec![2]]);
     }
 
     #[test]

@@ -4,10 +4,9 @@ use std::path::PathBuf;
 
 use super::history::{History, Sighting};
 use super::study::{Distinct, Run, Study};
+use crate::defects::identity::{Identity, OfRun, group_across_runs};
 use crate::defects::reports::{CauseReport, Doubt};
-use crate::defects::store::{OfRun, Signature, across_runs};
 use crate::fuzzing::record::format::DefectState;
-use msf_smt::smtlib::parser::{ParseOptions, parse};
 
 /// A defect of one run.
 #[derive(Clone, Debug)]
@@ -23,7 +22,6 @@ pub(super) struct Reported<'a> {
     pub(super) triaged: Option<&'a Distinct>,
     /// `None` in a run of format 1 or 2.
     pub(super) cause: Option<&'a CauseReport>,
-    key: Option<Signature>,
 }
 
 impl Reported<'_> {
@@ -39,14 +37,18 @@ pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
 
     let compared: Vec<_> = defects
         .iter()
-        .map(|it| OfRun { run: &it.run.root, target: &it.run.config.target, key: it.key.clone() })
+        .map(|it| OfRun {
+            run: &it.run.root,
+            target: &it.run.config.target,
+            identity: Identity::of_defect(it.cause, it.script),
+        })
         .collect();
     let is_single = study.runs().count() == 1;
     let show = |(cause, place): (&Vec<usize>, usize)| {
         let shown_as = if is_single { defects[cause[0]].number } else { place };
         cause.iter().map(|&it| Reported { shown_as, ..defects[it].clone() }).collect()
     };
-    across_runs(&compared).iter().zip(1..).map(show).collect()
+    group_across_runs(&compared).iter().zip(1..).map(show).collect()
 }
 
 /// The slow causes of a history that are not fixed, under its numbers.
@@ -76,7 +78,6 @@ pub(super) fn unconfirmed(study: &Study) -> impl Iterator<Item = Reported<'_>> {
             folder: cluster(run, it),
             triaged: Some(it),
             cause: None,
-            key: None,
         })
     })
 }
@@ -90,11 +91,8 @@ pub(super) fn of_run(run: &Run) -> Vec<Reported<'_>> {
         run.triaged.iter().flat_map(|it| &it.defects).filter(|it| it.is_confirmed()).collect();
     let reported = |number: usize, script, folder| {
         let cause = run.causes.get(&number);
-        let key = cause.map(Signature::from).or_else(|| {
-            Some(Signature::of(&parse(script, "", &ParseOptions::default()).ok()?).key())
-        });
         let triaged = listed.iter().find(|it| it.number == number).copied();
-        Reported { run, number, shown_as: number, script, folder, triaged, cause, key }
+        Reported { run, number, shown_as: number, script, folder, triaged, cause }
     };
     if run.counts_by_triage {
         return listed.iter().map(|it| reported(it.number, &it.script, cluster(run, it))).collect();

@@ -7,9 +7,8 @@ use anyhow::ensure;
 use serde::Serialize;
 
 use super::{Activity, Fuzzing, Hunting, Newest, Phase, Standing, find};
-use crate::defects::reports::CauseReport;
+use crate::defects::identity::{Identity, OfRun, group_across_runs};
 use crate::defects::store::views::{CLUSTERS, causes_in};
-use crate::defects::store::{OfRun, across_runs};
 use crate::fuzzing::record::read_environment;
 use crate::fuzzing::search::Variant;
 use msf_support::duration::format_duration;
@@ -49,12 +48,20 @@ pub(crate) fn page_of(folders: &[PathBuf], json: bool) -> anyhow::Result<String>
 }
 
 /// An experiment's run has its `confirmed` defects only in its triage, under the lowest numbers.
-fn read_causes(run: &Path, confirmed: u64) -> Vec<CauseReport> {
-    let mut causes = causes_in(&run.join(DEFECTS));
+fn read_identities(run: &Path, confirmed: u64) -> Vec<Identity> {
+    let mut home = run.join(DEFECTS);
+    let mut causes = causes_in(&home);
     if causes.is_empty() && run.join(TRIAGED).is_file() {
-        causes = causes_in(&run.join(TRIAGE).join(CLUSTERS));
+        home = run.join(TRIAGE).join(CLUSTERS);
+        causes = causes_in(&home);
     }
-    causes.into_values().take(confirmed as usize).collect()
+
+    let causes = causes.iter().take(confirmed as usize);
+    causes
+        .filter_map(|(number, cause)| {
+            Identity::of_defect_in(Some(cause), &home.join(format!("{number:03}")))
+        })
+        .collect()
 }
 
 /// Confirmed performance defects with each cause once, and findings of hunts, over all.
@@ -67,14 +74,11 @@ fn found_in(standings: &[Standing]) -> (u64, u64) {
     let mut defects = Vec::new();
     for Standing { folder: run, kind, .. } in standings {
         if let Activity::Fuzz(Fuzzing { target, confirmed, .. }) = kind {
-            defects.extend(read_causes(run, *confirmed).iter().map(|it| OfRun {
-                run,
-                target,
-                key: Some(it.into()),
-            }));
+            let identities = read_identities(run, *confirmed).into_iter();
+            defects.extend(identities.map(|identity| OfRun { run, target, identity }));
         }
     }
-    (confirmed.saturating_sub((defects.len() - across_runs(&defects).len()) as u64), findings)
+    (confirmed.saturating_sub((defects.len() - group_across_runs(&defects).len()) as u64), findings)
 }
 
 fn page(standings: &[Standing]) -> String {
