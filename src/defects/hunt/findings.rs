@@ -14,6 +14,7 @@ use crate::defects::oracle::correctness::{FindingKind, programs};
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::oracle::testimony::Testimony;
+use msf_solvers::solver::answer::crash::place_of_crash;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -41,8 +42,16 @@ pub(crate) struct Sighting {
 
 impl Sighting {
     pub(super) fn of(found: &Found) -> Self {
-        let (kind, programs, place) = found.key();
-        Sighting { kind, programs, place, seed: found.case.seed.clone(), script: found.case.number }
+        let Found { case, finding, .. } = found;
+        let kind = finding.kind;
+        let place = if kind == FindingKind::Crash {
+            place_of_crash(finding.message())
+        } else {
+            String::new()
+        };
+
+        let programs = finding.programs();
+        Sighting { kind, programs, place, seed: case.seed.clone(), script: case.number }
     }
 
     fn of_whole_seed(&self) -> Self {

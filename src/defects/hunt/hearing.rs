@@ -4,6 +4,9 @@
 //! need them. If it does, a crash always counts, a wrong answer only on the user's unchanged
 //! script, and an `unknown` never.
 
+use clap::ValueEnum;
+
+use super::findings::Sighting;
 use super::source::Case;
 use super::{Found, Screening};
 use crate::defects::oracle::OracleError;
@@ -91,7 +94,7 @@ impl AnswerCheck<'_> {
             let is_crash = *kind == FindingKind::Crash;
             if persisting.iter().any(|it| {
                 if is_crash {
-                    it.key() == found.key()
+                    Sighting::of(it) == Sighting::of(&found)
                 } else {
                     it.finding.solvers == *solvers && it.finding.kind.is_wrong() >= kind.is_wrong()
                 }
@@ -123,20 +126,21 @@ impl AnswerCheck<'_> {
         };
         *seconds += further + said.iter().map(Testimony::seconds).sum::<f64>();
         accusations.sort_by_key(|it| it.finding.kind != FindingKind::Crash);
-        if case.seeks_errors {
-            let errors = self.find_errors(&case.script, said, seconds)?.into_iter();
-            accusations.extend(errors.map(|finding| Accusation {
-                finding,
-                query: None,
-                alone: None,
-            }));
-        }
+
         let found = |Accusation { finding, alone, .. }| {
             let (script, testimonies) =
                 alone.unwrap_or_else(|| (case.script.clone(), said.to_vec()));
             Found { case: case.with_script(script), testimonies, finding }
         };
-        Ok(accusations.into_iter().map(found).collect())
+        let mut all: Vec<Found> = accusations.into_iter().map(found).collect();
+
+        let finders = FindingKind::value_variants().iter().filter_map(|it| it.finder());
+        for find in finders.filter(|_| case.seeks_all_kinds) {
+            for finding in find(self, &case.script, said, seconds)? {
+                all.push(Found { case: case.clone(), testimonies: said.to_vec(), finding });
+            }
+        }
+        Ok(all)
     }
 }
 

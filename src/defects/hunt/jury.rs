@@ -13,7 +13,7 @@ use super::outcome::{Defect, names};
 use super::plainest::{options, plainest};
 use super::report::Remarks;
 use super::shown::Shown;
-use super::small::Small;
+use super::small::{STOPPED, Small};
 use super::source::Case;
 use super::{Found, InternalError, Screening, Tally};
 use crate::defects::oracle::OracleError;
@@ -156,7 +156,7 @@ impl<'a> Jury<'a> {
         let mut case = Case::open(seed.clone(), *number, script.clone());
         case = case.move_to(&script, assignment.as_deref());
         case.tests_options = true;
-        case.seeks_errors = true;
+        case.seeks_all_kinds = true;
         case.grown.clone_from(grown);
 
         let heard = self.check.hear(&case, &Screening::Off)?;
@@ -232,7 +232,7 @@ impl<'a> Jury<'a> {
             }
         }
 
-        *small = Small::not_at_all(&found.case, Some("its examination was stopped"));
+        *small = Small::not_at_all(&found.case, Some(STOPPED));
         Ok(Shown::as_found(found, self.check.provers))
     }
 

@@ -30,13 +30,13 @@ pub(crate) struct KeptFinding<'a> {
     /// The solver that contradicts it, where the finding needs one.
     opposed: Option<(&'a dyn Prover, Answer)>,
     /// The truth, where a finding rests on it.
-    witness: Option<Witness>,
+    pub(super) witness: Option<Witness>,
     /// What the guilty solver answers.
     answer: Answer,
     /// A crash's message, and what was asked when it came.
     crash: Option<(String, CrashOn)>,
     /// CPU time of each run.
-    limit: Duration,
+    pub(super) limit: Duration,
     /// CPU seconds of solvers after which no smaller script is looked for.
     allowance: f64,
     spent: Mutex<f64>,
@@ -98,17 +98,15 @@ impl<'a> KeptFinding<'a> {
             FindingKind::Disagreement => testimony.answers.len() > 1,
             _ => false,
         };
-        match kept.kind {
-            _ if is_by_query => kept.by_query = Some((found.clone(), provers.to_vec())),
-            FindingKind::RefutationUnsoundness => kept.witness = Some(found.witness(provers)?),
-            FindingKind::SolutionUnsoundness => kept.opposed = Some(opposing("unsat")?),
-            FindingKind::Disagreement => {
-                let wanted = if kept.answer == Answer::Sat { "unsat" } else { "sat" };
-                kept.opposed = Some(opposing(wanted)?);
-            }
-            FindingKind::Error => kept.opposed = Some(opposing("sat").or(opposing("unsat"))?),
-            FindingKind::InvalidModel | FindingKind::Crash | FindingKind::Incompleteness => {}
+        let wanted = kept.kind.list_opposing_answers(&kept.answer);
+        if is_by_query {
+            kept.by_query = Some((found.clone(), provers.to_vec()));
+        } else if kept.kind == FindingKind::RefutationUnsoundness {
+            kept.witness = Some(found.witness(provers)?);
+        } else if !wanted.is_empty() {
+            kept.opposed = Some(wanted.iter().copied().find_map(opposing)?);
         }
+
         let opponent = kept.opposed.as_ref().and_then(|(prover, _)| said(prover.name()));
         let seconds = [Some(testimony), opponent]
             .into_iter()
@@ -119,12 +117,6 @@ impl<'a> KeptFinding<'a> {
         Some(kept)
     }
 
-    /// The witness of a script that has the property.
-    #[cfg(test)]
-    pub(crate) fn witness_of(&self, script: &Script) -> Option<Witness> {
-        self.witness.as_ref()?.carried_to(script)
-    }
-
     pub(super) fn is_by_query(&self) -> bool {
         self.by_query.is_some()
     }
@@ -132,12 +124,6 @@ impl<'a> KeptFinding<'a> {
     /// CPU seconds of solvers that judging took.
     pub(crate) fn spent(&self) -> f64 {
         *self.spent.lock()
-    }
-
-    /// The CPU time of each run.
-    #[cfg(test)]
-    pub(super) fn limit(&self) -> Duration {
-        self.limit
     }
 
     /// Whether the CPU time for minimising is used up.

@@ -62,13 +62,10 @@ impl Likeness {
             FindingKind::InvalidModel => Direction::WrongModel,
             kind => Direction::Other(kind),
         };
-        let about = match finding.kind {
-            FindingKind::Crash | FindingKind::Error => {
-                About::Place(place_of_crash(finding.message()))
-            }
-            _ => {
-                About::Operators(small.telling_operators().into_iter().map(str::to_owned).collect())
-            }
+        let about = if finding.kind.is_told_by_message() {
+            About::Place(place_of_crash(finding.message()))
+        } else {
+            About::Operators(small.telling_operators().into_iter().map(str::to_owned).collect())
         };
         let tells = about != About::Operators(BTreeSet::new());
         tells.then(|| Likeness { direction, solvers: finding.programs(), about })
@@ -78,8 +75,6 @@ impl Likeness {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::defects::hunt::source::Case;
-    use crate::defects::oracle::correctness::Finding;
 
     fn likeness(
         kind: FindingKind,
@@ -92,18 +87,7 @@ mod tests {
              {assertion})\n(check-sat)\n"
         );
         let small = Script::read(&text);
-        let finding = Finding {
-            kind,
-            solvers: vec![solver.to_owned()],
-            because: String::new(),
-            evidence: vec![evidence.to_owned()],
-        };
-        let found = Found {
-            case: Case::open("seed".into(), 1, small.clone()),
-            testimonies: Vec::new(),
-            finding,
-        };
-        Likeness::of(&found, &small)
+        Likeness::of(&Found::made_up(kind, solver, evidence, &small), &small)
     }
 
     #[test]

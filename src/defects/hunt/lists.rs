@@ -146,8 +146,7 @@ impl Lists {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::defects::hunt::source::Case;
-    use crate::defects::oracle::correctness::{Finding, FindingKind};
+    use crate::defects::oracle::correctness::FindingKind;
     use msf_smt::smtlib::script::Script;
 
     const FILE: &str = "crash = [\"panic in\"]\nduplicates = [\"theory_seq.cpp\"]\n\n[solver.z3]\n\
@@ -163,14 +162,8 @@ mod tests {
         );
         assert_eq!(texts("cvc5"), Texts { ignore: Vec::new(), ..lists.all.clone() });
         let known = |solver: &str, message: &str| {
-            let finding = Finding {
-                kind: FindingKind::Crash,
-                solvers: vec![solver.to_owned()],
-                because: format!("{solver} crashes"),
-                evidence: vec![message.to_owned()],
-            };
-            let case = Case::open("seed".to_owned(), 1, Script::default());
-            lists.known(&Found { case, testimonies: Vec::new(), finding }).map(str::to_owned)
+            let found = Found::made_up(FindingKind::Crash, solver, message, &Script::default());
+            lists.known(&found).map(str::to_owned)
         };
         assert_eq!(known("z3@5.4.1", "signal 11").as_deref(), Some("signal 11"));
         assert_eq!(known("cvc5@1.2.0", "signal 11"), None);

@@ -57,7 +57,6 @@ use asking::Asking;
 use configurations::Configurations;
 use dispatch::Dispatch;
 use lists::Lists;
-use msf_solvers::solver::answer::crash::place_of_crash;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::allowance::Allowance;
 use msf_support::pool::Pool;
@@ -79,15 +78,18 @@ pub(crate) struct Found {
     pub finding: Finding,
 }
 
+#[cfg(test)]
 impl Found {
-    /// What tells findings of one seed apart before anything is minimised: the kind, the solvers
-    /// without their options, and of a crash the place that its message names.
-    pub(crate) fn key(&self) -> (FindingKind, Vec<String>, String) {
-        let place = match self.finding.kind {
-            FindingKind::Crash => place_of_crash(self.finding.message()),
-            _ => String::new(),
-        };
-        (self.finding.kind, self.finding.programs(), place)
+    /// A finding for which nobody was asked.
+    fn made_up(
+        kind: FindingKind,
+        solver: &str,
+        message: &str,
+        script: &msf_smt::smtlib::script::Script,
+    ) -> Found {
+        let case = Case::open("seed".to_owned(), 1, script.clone());
+        let finding = Finding::new(kind, solver, "is wrong", vec![message.to_owned()]);
+        Found { case, testimonies: Vec::new(), finding }
     }
 }
 

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::likeness::Likeness;
 use super::origin::Origin;
+use super::small::is_for_want_of_time;
 use super::{Ended, Position, Tally};
 use crate::defects::oracle::correctness::{FindingKind, program};
 use msf_support::markdown::Table;
@@ -148,39 +149,20 @@ pub(crate) struct Defect {
 impl Outcome {
     /// The files worth opening in the hunt's folder `out`: each defect's report, then the numbers.
     pub(crate) fn pages(&self, out: &Path) -> Vec<PathBuf> {
-        let report =
-            |defect: &Defect| out.join(names::FINDINGS).join(&defect.number).join(names::REPORT);
+        let report = |defect: &Defect| defect.folder(out).join(names::REPORT);
         self.defects.iter().map(report).chain([out.join(names::HUNT)]).collect()
     }
 
     /// One defect, found on the last of so many scripts.
     #[cfg(test)]
     pub(crate) fn of_one(kind: FindingKind, scripts: u64, solver_seconds: f64) -> Outcome {
-        let defect = Defect {
-            number: "001".into(),
-            kind,
-            found_as: None,
-            solvers: vec!["z3".into()],
-            logic: None,
-            incremental: false,
-            options: 0,
-            because: "z3 is wrong".into(),
-            evidence: Vec::new(),
-            seed: "seed.smt2".into(),
-            script_number: scripts,
-            times: 1,
-            once: false,
-            unfinished: false,
-            like: None,
-            likeness: None,
-            shape: String::new(),
-            bytes: 10,
-            lines: 1,
-            bytes_before: 20,
-            size_note: None,
-            origin: Origin::default(),
-            operators: BTreeSet::new(),
-        };
+        let stored = serde_json::json!({
+            "number": "001", "kind": kind, "solvers": ["z3"], "because": "z3 is wrong",
+            "evidence": [], "seed": "seed.smt2", "instance": scripts, "times": 1,
+            "bytes": 10, "lines": 1, "bytes_before": 20,
+        });
+        let defect = serde_json::from_value(stored).expect("a defect");
+
         let tally = Tally { scripts, solver_seconds, ..Tally::default() };
         Outcome { complete: true, tally, defects: vec![defect], ..Outcome::default() }
     }
@@ -348,6 +330,19 @@ impl Defect {
     /// Who is wrong and why, with its origin.
     pub(crate) fn explain(&self) -> String {
         [vec![self.because.clone()], self.origin.describe()].concat().join("; ")
+    }
+
+    /// Whether the budget left it too large to tell its cause. A crash is told by its place.
+    pub(crate) fn is_unreduced(&self) -> bool {
+        // More time would not help one whose reduction has failed, so that counts as it is.
+        let is_cut = self.size_note.as_deref().is_some_and(is_for_want_of_time);
+
+        self.unfinished || (is_cut && self.kind != FindingKind::Crash)
+    }
+
+    /// Whether it was reduced and showed twice.
+    pub(crate) fn is_settled(&self) -> bool {
+        !self.once && !self.is_unreduced()
     }
 
     /// Whether it proves one of the solvers with these labels wrong.

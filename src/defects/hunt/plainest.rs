@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use super::Found;
+use super::findings::Sighting;
 use super::hearing::findings;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::{Finding, program};
@@ -64,7 +65,7 @@ fn shown_by(found: &Found, guilty: &str, testimony: &Testimony) -> Option<Found>
     let of_solver = |finding: &Finding| finding.solvers.contains(&solver);
     let finding = findings(&found.case, &testimonies).into_iter().find(of_solver)?;
     let shown = Found { case: found.case.clone(), testimonies, finding };
-    (shown.key() == found.key() && !is_once(testimony)).then_some(shown)
+    (Sighting::of(&shown) == Sighting::of(found) && !is_once(testimony)).then_some(shown)
 }
 
 /// With how many options a configuration is run, by its name.

@@ -3,7 +3,8 @@
 use std::fmt::Write;
 
 use super::Found;
-use crate::defects::oracle::correctness::{Finding, FindingKind};
+use super::shown::Shown;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::defects::oracle::worth::ModelVerdict;
@@ -15,24 +16,6 @@ use msf_support::markdown::{Table, fenced, plain, plain_cell};
 
 /// An issue on GitHub has at most 65,536 characters.
 const MOST_SHOWN: usize = 50_000;
-
-/// The texts that a finding's page shows.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Texts<'a> {
-    /// The smallest script, as the solver that is wrong reads it.
-    pub script: &'a str,
-    /// The assignment that satisfies it, as a model; empty if there is none.
-    pub assignment: &'a str,
-    /// Why the solver is wrong about the smallest script.
-    pub finding: &'a Finding,
-    /// The dialect of the script, and of the model that the solver prints.
-    pub dialect: Dialect,
-    /// What the solvers say about the smallest script.
-    pub testimonies: &'a [Testimony],
-    /// What the solvers said when the finding was seen, if they do not say it again.
-    pub seen: Option<&'a [Testimony]>,
-    pub remarks: Remarks<'a>,
-}
 
 /// What the examination of a finding adds to its page.
 #[derive(Clone, Copy, Debug, Default)]
@@ -47,11 +30,19 @@ pub(crate) struct Remarks<'a> {
     pub is_generated: bool,
 }
 
-/// The page.
-pub(crate) fn markdown(found: &Found, texts: &Texts<'_>) -> String {
-    let finding = texts.finding;
+/// The page. `script` is the text that the guilty solver reads, and `dialect` is also that of the
+/// model that it prints.
+pub(super) fn markdown(
+    found: &Found,
+    shown: &Shown<'_>,
+    script: &str,
+    dialect: Dialect,
+    remarks: Remarks<'_>,
+) -> String {
+    let finding = shown.finding();
+    let assignment = shown.assignment();
     let mut case = found.case.clone();
-    if !texts.remarks.is_generated {
+    if !remarks.is_generated {
         "a seed".clone_into(&mut case.seed);
     }
 
@@ -71,49 +62,45 @@ pub(crate) fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     for line in case.against_status(&found.testimonies) {
         let _ = writeln!(page, "{}.\n", plain(&line));
     }
-    for clause in texts.remarks.origin {
+    for clause in remarks.origin {
         let _ = writeln!(page, "- {}", plain(clause));
     }
-    page.extend(texts.remarks.origin.first().map(|_| '\n'));
-    if let Some(note) = texts.remarks.size_note {
+    page.extend(remarks.origin.first().map(|_| '\n'));
+    if let Some(note) = remarks.size_note {
         let _ = writeln!(page, "The script is {note}.\n");
     }
-    let _ = writeln!(page, "## Script\n\n{}", show_script(texts));
-    if !texts.assignment.is_empty() {
-        let _ =
-            writeln!(page, "This assignment satisfies it:\n\n{}", fenced("smt2", texts.assignment));
+    let _ = writeln!(page, "## Script\n\n{}", show_script(script, remarks.grown));
+    if !assignment.is_empty() {
+        let _ = writeln!(page, "This assignment satisfies it:\n\n{}", fenced("smt2", &assignment));
     }
     if !finding.evidence.is_empty() {
         let _ = writeln!(page, "## Evidence\n\n{}", fenced("", &finding.evidence.join("\n")));
     }
-    if let Some(seen) = texts.seen {
+    if shown.is_once() {
         page.push_str("## Solver results\n\n");
-        push_answers(&mut page, seen);
+        push_answers(&mut page, shown.testimonies());
         page.push_str("\n## Solver results of the second run\n\n");
     } else {
         page.push_str("## Answers\n\n");
     }
-    push_answers(&mut page, texts.testimonies);
+    push_answers(&mut page, shown.last_answers());
     page.push_str("\n## How to reproduce\n\nSave the script as `instance.smt2`");
-    page.push_str(if texts.assignment.is_empty() {
+    page.push_str(if assignment.is_empty() {
         ".\n"
     } else {
         ", and the assignment as `assignment.smt2`.\n"
     });
-    if texts.seen.is_some() {
+    if shown.is_once() {
         page.push_str("The finding did not reproduce. These are the original commands.\n");
     }
-    for testimony in texts
-        .seen
-        .unwrap_or(texts.testimonies)
-        .iter()
-        .filter(|each| finding.solvers.contains(&each.solver))
+    for testimony in
+        shown.testimonies().iter().filter(|each| finding.solvers.contains(&each.solver))
     {
         let (solver, version) = (plain(&testimony.solver), plain(&testimony.version));
-        let lines = commands(finding.kind, testimony, texts.dialect).join("\n");
+        let lines = commands(finding.kind, testimony, dialect).join("\n");
         let _ = write!(page, "\nWith {solver}, version {version}:\n\n{}", fenced("sh", &lines));
     }
-    if !texts.assignment.is_empty() {
+    if !assignment.is_empty() {
         page.push_str("\nThe assignment satisfies it:\n\n```sh\n");
         // An assignment is always written as the newest standard has it.
         let dialect = Dialect::SmtLib26.name();
@@ -125,8 +112,8 @@ pub(crate) fn markdown(found: &Found, texts: &Texts<'_>) -> String {
     page
 }
 
-fn show_script(texts: &Texts<'_>) -> String {
-    match texts.remarks.grown {
+fn show_script(script: &str, grown: Option<&Grown>) -> String {
+    match grown {
         Some(Grown { template, size }) => format!(
             "The finding needs a large script. This is that script at n = {EXAMPLE_SIZE}, where n \
              is {}:\n\n{}\n`python3 {PROGRAM} {size}` prints the one that shows it:\n\n{}",
@@ -134,10 +121,10 @@ fn show_script(texts: &Texts<'_>) -> String {
             fenced("smt2", &template.text(EXAMPLE_SIZE).unwrap_or_default()),
             fenced("python", &template.python())
         ),
-        None if texts.script.len() > MOST_SHOWN => {
-            format!("It has {} bytes, which are too many for an issue.\n", texts.script.len())
+        None if script.len() > MOST_SHOWN => {
+            format!("It has {} bytes, which are too many for an issue.\n", script.len())
         }
-        None => fenced("smt2", texts.script),
+        None => fenced("smt2", script),
     }
 }
 
@@ -182,7 +169,7 @@ fn commands(kind: FindingKind, testimony: &Testimony, dialect: Dialect) -> Vec<S
         FindingKind::Crash if matches!(testimony.crash(), Some((_, CrashOn::OwnCheck))) => {
             vec![checked.map_or(command, |(_, check)| check).clone()]
         }
-        FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => {
+        _ if kind.is_about_model() => {
             let mut lines = vec![command.clone()];
             if matches!(testimony.verdict, ModelVerdict::Refuted(_)) {
                 lines = vec![

@@ -71,8 +71,8 @@ impl<'a> Shown<'a> {
                 .filter(|it| it.alone.is_none())
                 .map(|it| it.finding)
                 .collect();
-            if found.finding.kind == FindingKind::Error {
-                findings = check.find_errors(script, &testimonies, seconds)?;
+            if let Some(find) = found.finding.kind.finder() {
+                findings = find(check, script, &testimonies, seconds)?;
             }
             let mut findings = findings.into_iter();
             if let Some(finding) =

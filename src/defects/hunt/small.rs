@@ -21,6 +21,16 @@ use msf_solvers::solver::process::Interrupt;
 /// A script with no more tokens is reduced as it is. A larger one may be large by repetition.
 const MOST_PLAIN_TOKENS: u64 = 1000;
 
+/// The reasons in a note for which more time would give a smaller script.
+const BUDGET_USED_UP: &str = "the budget was used up";
+pub(super) const STOPPED: &str = "its examination was stopped";
+
+/// Whether a stored note has one of those reasons. It goes by one word of each, so that it does not
+/// depend on the sentences of one release.
+pub(super) fn is_for_want_of_time(note: &str) -> bool {
+    note.contains("budget") || note.contains("stopped")
+}
+
 /// The smallest script that shows a finding.
 #[derive(Debug)]
 pub(super) struct Small {
@@ -47,7 +57,7 @@ impl Small {
     /// `smaller` if it is smaller than the case's script when it is printed, or else that.
     fn of(case: &Case, smaller: Script, kept: &KeptFinding<'_>, dialect: Dialect) -> Small {
         let bytes = |script: &Script| script.to_text(dialect).map_or(usize::MAX, |it| it.len());
-        let why = kept.is_spent().then_some("the budget was used up");
+        let why = kept.is_spent().then_some(BUDGET_USED_UP);
         let unreduced = Small { is_paused: why.is_some(), ..Small::not_at_all(case, why) };
 
         if bytes(&smaller) >= bytes(&case.script) {
@@ -81,8 +91,7 @@ impl<'a> Jury<'a> {
 
         let small = self.check.interrupt.until(self.pauses_at, |halt| {
             let small = self.reduce(found, &kept, halt)?;
-            let note =
-                halt.is_set().then(|| "only partly reduced: the budget was used up".to_owned());
+            let note = halt.is_set().then(|| format!("only partly reduced: {BUDGET_USED_UP}"));
             Ok(Small {
                 is_paused: small.is_paused || halt.is_set(),
                 note: note.or(small.note),
@@ -196,7 +205,7 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::defects::oracle::correctness::{Finding, FindingKind};
+    use crate::defects::oracle::correctness::FindingKind;
     use crate::defects::oracle::scripted::Scripted;
     use crate::defects::oracle::testimony::Testimony;
     use msf_solvers::solver::answer::Answer;
@@ -205,20 +214,20 @@ mod tests {
     const FRAGILE: Scripted = Scripted::new("fragile", |_| Answer::Crash("signal 11".to_owned()));
 
     #[test]
+    fn the_notes_on_time_are_told_from_others() {
+        assert!(is_for_want_of_time(BUDGET_USED_UP) && is_for_want_of_time(STOPPED));
+        assert!(!is_for_want_of_time("not reduced: its evidence is missing"));
+    }
+
+    #[test]
     fn a_result_that_is_not_smaller_gives_way_to_the_script_as_found() {
         let limit = Duration::from_secs(1);
         let original = Script::read("(declare-const p Bool)(assert p)(check-sat)");
         let larger = Script::read("(declare-const p Bool)(assert (and p p))(check-sat)");
         let testimony =
             Testimony::of(&FRAGILE, &original, limit, &Interrupt::new()).expect("nothing is run");
-        let finding = Finding {
-            kind: FindingKind::Crash,
-            solvers: vec!["fragile".to_owned()],
-            because: String::new(),
-            evidence: Vec::new(),
-        };
-        let case = Case::open("seed".to_owned(), 1, original.clone());
-        let found = Found { case, testimonies: vec![testimony], finding };
+        let found = Found::made_up(FindingKind::Crash, "fragile", "", &original);
+        let found = Found { testimonies: vec![testimony], ..found };
         let kept =
             |left| KeptFinding::of(&found, &[&FRAGILE], limit, left).expect("its solver is there");
         let small = |one: &Script, other: &Script, left| {

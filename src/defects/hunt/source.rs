@@ -40,9 +40,9 @@ pub(crate) struct Case {
     satisfied: bool,
     /// Whether the script's own options and tactics are part of the test.
     pub(super) tests_options: bool,
-    /// Whether an error during solving is a finding. Generated scripts often use what a solver does
-    /// not support, and it may say so only then.
-    pub(crate) seeks_errors: bool,
+    /// Whether the kinds with a finder of their own count, such as an error during solving.
+    /// Generated scripts often use what a solver does not support, and it may say so only then.
+    pub(crate) seeks_all_kinds: bool,
     /// The template that the script is one size of, if that is known.
     pub(crate) grown: Option<Grown>,
 }
@@ -59,7 +59,7 @@ impl Case {
             seconds: 0.0,
             satisfied: true,
             tests_options: false,
-            seeks_errors: false,
+            seeks_all_kinds: false,
             grown: None,
         }
     }

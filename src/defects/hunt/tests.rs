@@ -148,8 +148,8 @@ fn minimising_gets_what_is_left_and_waits_little_longer_than_for_the_finding() {
     assert!(nothing.spent() <= 1.0, "hardly anybody is asked");
     assert!(small.is_none_or(|small| small.script.tokens() > 5));
     // It was answered in half a second.
-    assert_eq!(kept(Duration::from_secs(10), None).limit(), Duration::from_millis(2500));
-    assert_eq!(kept(Duration::from_secs(1), None).limit(), Duration::from_secs(1));
+    assert_eq!(kept(Duration::from_secs(10), None).limit, Duration::from_millis(2500));
+    assert_eq!(kept(Duration::from_secs(1), None).limit, Duration::from_secs(1));
 }
 
 #[test]
@@ -197,8 +197,8 @@ fn a_finding_shrinks_under_its_truth() {
     assert_eq!(script.assertions().count(), 1);
     assert!(script.commands.contains(&Command::CheckSat), "the instance asks by itself");
     assert!(script.tokens() <= 5, "str.contains of two leaves, negated perhaps");
-    let witness = kept.witness_of(&script).expect("it is satisfied still");
-    assert!(witness.model().starts_with("(\n"));
+    let witness = kept.witness.as_ref().and_then(|it| it.carried_to(&script));
+    assert!(witness.expect("it is satisfied still").model().starts_with("(\n"));
 }
 
 #[test]
@@ -317,16 +317,9 @@ fn an_answer_against_the_status_of_a_seed_is_mentioned_and_accuses_nobody() {
     let (yes, no) = (Scripted::new("yes", |_| Answer::Sat), Scripted::new("no", |_| Answer::Unsat));
     let (_, found) = run(&Themselves::new(&seeds), &[&yes, &no], 10, 1);
     assert_eq!(found[0].finding.kind, FindingKind::Disagreement);
-    let texts = report::Texts {
-        script: "",
-        assignment: "",
-        finding: &found[0].finding,
-        dialect: Dialect::SmtLib26,
-        testimonies: &found[0].testimonies,
-        seen: None,
-        remarks: report::Remarks::default(),
-    };
-    let page = report::markdown(&found[0], &texts);
+    let shown = shown::Shown::as_found(&found[0], &[]);
+    let page =
+        report::markdown(&found[0], &shown, "", Dialect::SmtLib26, report::Remarks::default());
     assert!(page.contains("no answers unsat to a seed, which says :status sat.\n"), "{page}");
 }
 

@@ -9,9 +9,12 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::each_query::AnswerCheck;
 use super::queries::to_query;
 use super::testimony::{CrashOn, Testimony};
 use super::worth::ModelVerdict;
+use super::{OracleError, errors};
+use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::profile::SolverSpec;
 
@@ -47,6 +50,10 @@ pub(crate) enum FindingKind {
     Error,
 }
 
+/// Finds who is wrong in these testimonies on a script, and adds the CPU seconds of its own runs.
+pub(crate) type Finder =
+    fn(AnswerCheck<'_>, &Script, &[Testimony], &mut f64) -> Result<Vec<Finding>, OracleError>;
+
 impl FindingKind {
     /// The name in tables and folders: `refutation-unsoundness` and so on.
     pub(crate) fn name(self) -> &'static str {
@@ -75,6 +82,34 @@ impl FindingKind {
             FindingKind::Disagreement | FindingKind::Incompleteness | FindingKind::Error
         )
     }
+
+    pub(crate) fn is_about_model(self) -> bool {
+        self.family() == FindingKind::InvalidModel
+    }
+
+    /// Whether the solver's message tells its defects apart, and not the script's operators.
+    pub(crate) fn is_told_by_message(self) -> bool {
+        matches!(self, FindingKind::Crash | FindingKind::Error)
+    }
+
+    /// The answers of which another solver must give one against the guilty solver's `own`. The
+    /// first is preferred. Empty if the kind needs no other solver.
+    pub(crate) fn list_opposing_answers(self, own: &Answer) -> &'static [&'static str] {
+        match self {
+            FindingKind::Disagreement if *own != Answer::Sat => &["sat"],
+            FindingKind::Disagreement | FindingKind::SolutionUnsoundness => &["unsat"],
+            FindingKind::Error => &["sat", "unsat"],
+            _ => &[],
+        }
+    }
+
+    /// What finds a kind that [`judge`] does not. Only a user's own query is searched for these.
+    pub(crate) fn finder(self) -> Option<Finder> {
+        match self {
+            FindingKind::Error => Some(errors::find_errors),
+            _ => None,
+        }
+    }
 }
 
 impl fmt::Display for FindingKind {
@@ -99,6 +134,12 @@ pub(crate) struct Finding {
 }
 
 impl Finding {
+    /// A finding about one solver. `does` follows its name in the sentence.
+    pub(crate) fn new(kind: FindingKind, solver: &str, does: &str, evidence: Vec<String>) -> Self {
+        let because = format!("{solver} {does}");
+        Finding { kind, solvers: vec![solver.to_owned()], because, evidence }
+    }
+
     /// The solvers that it is about, without their options, each once.
     pub(crate) fn programs(&self) -> Vec<String> {
         programs(&self.solvers)
@@ -185,7 +226,7 @@ pub(crate) fn judge(truth: Truth, logic: Option<&str>, testimonies: &[Testimony]
     let proof = proof_of_sat(truth, testimonies);
     for testimony in testimonies {
         findings.extend(crash(testimony));
-        findings.extend(proof.as_ref().and_then(|(proof, _)| wrong_unsat(testimony, proof)));
+        findings.extend(proof.as_ref().and_then(|proof| wrong_unsat(testimony, proof)));
         findings.extend(wrong_model(testimony, testimonies, proof.is_some()));
         findings.extend(incomplete(testimony, logic));
     }
@@ -195,19 +236,13 @@ pub(crate) fn judge(truth: Truth, logic: Option<&str>, testimonies: &[Testimony]
     findings
 }
 
-/// Why the script is satisfiable, and whose model shows it.
-fn proof_of_sat(truth: Truth, testimonies: &[Testimony]) -> Option<(String, Option<String>)> {
+/// Why the script is satisfiable.
+fn proof_of_sat(truth: Truth, testimonies: &[Testimony]) -> Option<String> {
     if truth == Truth::Satisfied {
-        return Some((
-            "the assignment that comes with it satisfies every assertion".to_owned(),
-            None,
-        ));
+        return Some("the assignment that comes with it satisfies every assertion".to_owned());
     }
     let holder = testimonies.iter().find(|each| each.verdict == ModelVerdict::Satisfies)?;
-    Some((
-        format!("{}'s model satisfies every assertion", holder.solver),
-        Some(holder.solver.clone()),
-    ))
+    Some(format!("{}'s model satisfies every assertion", holder.solver))
 }
 
 fn says(testimony: &Testimony, answer: &str) -> bool {
@@ -227,57 +262,35 @@ fn crash(testimony: &Testimony) -> Option<Finding> {
         .chain(printed.filter(|line| *line != message))
         .map(str::to_owned)
         .collect();
-    Some(Finding {
-        kind: FindingKind::Crash,
-        solvers: vec![testimony.solver.clone()],
-        because: format!("{} {when}", testimony.solver),
-        evidence,
-    })
+    Some(Finding::new(FindingKind::Crash, &testimony.solver, when, evidence))
 }
 
 fn wrong_unsat(testimony: &Testimony, proof: &str) -> Option<Finding> {
     let question = testimony.answers.iter().position(|answer| answer == "unsat")?;
     let place = to_query(question, testimony.answers.len());
-    Some(Finding {
-        kind: FindingKind::RefutationUnsoundness,
-        solvers: vec![testimony.solver.clone()],
-        because: format!("{} answers unsat{place}, but {proof}", testimony.solver),
-        evidence: Vec::new(),
-    })
+    let does = format!("answers unsat{place}, but {proof}");
+    Some(Finding::new(FindingKind::RefutationUnsoundness, &testimony.solver, &does, Vec::new()))
 }
 
 fn wrong_model(testimony: &Testimony, all: &[Testimony], satisfiable: bool) -> Option<Finding> {
     if !testimony.model_is_wrong() {
         return None;
     }
-    let opposed = all.iter().find(|other| says(other, "unsat")).filter(|_| !satisfiable);
-    let by_own_check = [Some(&testimony.timed.answer), testimony.own_check.as_ref()]
-        .into_iter()
-        .flatten()
-        .find_map(|answer| match answer {
-            Answer::InvalidModel(message) => Some(format!("its own check: {message}")),
-            _ => None,
-        });
+
     let mut evidence = match &testimony.verdict {
         ModelVerdict::Refuted(lines) => lines.clone(),
         _ => Vec::new(),
     };
-    evidence.extend(by_own_check);
-    let solver = &testimony.solver;
-    let (kind, because) = match opposed {
-        Some(other) => (
-            FindingKind::SolutionUnsoundness,
-            format!(
-                "{solver} answers sat with a model that does not hold, and {} answers unsat",
-                other.solver
-            ),
-        ),
-        None => (
-            FindingKind::InvalidModel,
-            format!("{solver} answers sat with a model that does not hold"),
-        ),
+    evidence.extend(testimony.own_refutation().map(|it| format!("its own check: {it}")));
+
+    let does = "answers sat with a model that does not hold";
+    let opposed = all.iter().find(|other| says(other, "unsat")).filter(|_| !satisfiable);
+    let Some(other) = opposed else {
+        return Some(Finding::new(FindingKind::InvalidModel, &testimony.solver, does, evidence));
     };
-    Some(Finding { kind, solvers: vec![solver.clone()], because, evidence })
+
+    let does = format!("{does}, and {} answers unsat", other.solver);
+    Some(Finding::new(FindingKind::SolutionUnsoundness, &testimony.solver, &does, evidence))
 }
 
 fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
@@ -298,12 +311,8 @@ fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
     {
         return None;
     }
-    Some(Finding {
-        kind: FindingKind::Incompleteness,
-        solvers: vec![testimony.solver.clone()],
-        because: format!("{} answers unknown{place}, and {logic} is decidable", testimony.solver),
-        evidence: vec![reason.clone()],
-    })
+    let does = format!("answers unknown{place}, and {logic} is decidable");
+    Some(Finding::new(FindingKind::Incompleteness, &testimony.solver, &does, vec![reason.clone()]))
 }
 
 /// Solvers that contradict each other although nothing speaks against the models of those that say
@@ -311,23 +320,20 @@ fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
 fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
     let questions = testimonies.iter().map(|each| each.answers.len()).max()?;
     for question in 0..questions {
-        let saying = |answer: &str| -> Vec<&Testimony> {
+        let saying = |answer: &str| -> Vec<String> {
             testimonies
                 .iter()
                 .filter(|each| {
                     each.answers.get(question).is_some_and(|it| it == answer)
                         && !each.model_is_wrong()
                 })
+                .map(|each| each.solver.clone())
                 .collect()
         };
         let (sat, unsat) = (saying("sat"), saying("unsat"));
         if sat.is_empty() || unsat.is_empty() {
             continue;
         }
-        let names = |side: &[&Testimony]| {
-            side.iter().map(|each| each.solver.clone()).collect::<Vec<String>>()
-        };
-        let (sat, unsat) = (names(&sat), names(&unsat));
         let solvers = match name_solvers(&sat).len().cmp(&name_solvers(&unsat).len()) {
             std::cmp::Ordering::Less => sat.clone(),
             std::cmp::Ordering::Greater => unsat.clone(),

@@ -8,37 +8,30 @@ use super::prover::{Prover, Question};
 use super::testimony::Testimony;
 use msf_smt::smtlib::script::Script;
 
-impl AnswerCheck<'_> {
-    /// The findings about the solvers that refuse only the queries of a script which another one
-    /// answers. The CPU seconds of the further runs are added to `seconds`.
-    pub(crate) fn find_errors(
-        self,
-        script: &Script,
-        said: &[Testimony],
-        seconds: &mut f64,
-    ) -> Result<Vec<Finding>, OracleError> {
-        let mut findings = Vec::new();
-        let Some(answering) = said.iter().find(|it| it.timed.answer.is_solved()) else {
-            return Ok(findings);
-        };
+/// The findings about the solvers that refuse only the queries of a script which another one
+/// answers. The CPU seconds of the further runs are added to `seconds`.
+pub(super) fn find_errors(
+    check: AnswerCheck<'_>,
+    script: &Script,
+    said: &[Testimony],
+    seconds: &mut f64,
+) -> Result<Vec<Finding>, OracleError> {
+    let mut findings = Vec::new();
+    let Some(answering) = said.iter().find(|it| it.timed.answer.is_solved()) else {
+        return Ok(findings);
+    };
 
-        for (prover, testimony) in self.provers.iter().zip(said) {
-            let Testimony { solver, timed, .. } = testimony;
-            if timed.answer.is_refusal() && self.reads(*prover, script, seconds)? {
-                findings.push(Finding {
-                    kind: FindingKind::Error,
-                    solvers: vec![solver.clone()],
-                    because: format!(
-                        "{solver} ends a query with an error, and {} answers it",
-                        answering.solver
-                    ),
-                    evidence: vec![timed.answer.detail().to_owned()],
-                });
-            }
+    for (prover, Testimony { solver, timed, .. }) in check.provers.iter().zip(said) {
+        if timed.answer.is_refusal() && check.reads(*prover, script, seconds)? {
+            let does = format!("ends a query with an error, and {} answers it", answering.solver);
+            let evidence = vec![timed.answer.detail().to_owned()];
+            findings.push(Finding::new(FindingKind::Error, solver, &does, evidence));
         }
-        Ok(findings)
     }
+    Ok(findings)
+}
 
+impl AnswerCheck<'_> {
     /// Whether a solver takes the script without its queries.
     pub(crate) fn reads(
         self,

@@ -198,11 +198,15 @@ impl Testimony {
     /// Whether the solver says `sat` with a model that does not hold, by our evaluator or by its
     /// own check.
     pub(crate) fn model_is_wrong(&self) -> bool {
-        matches!(self.verdict, ModelVerdict::Refuted(_))
-            || [Some(&self.timed.answer), self.own_check.as_ref()]
-                .into_iter()
-                .flatten()
-                .any(|answer| matches!(answer, Answer::InvalidModel(_)))
+        matches!(self.verdict, ModelVerdict::Refuted(_)) || self.own_refutation().is_some()
+    }
+
+    /// What the solver's own check says against its model.
+    pub(super) fn own_refutation(&self) -> Option<&str> {
+        match (&self.timed.answer, &self.own_check) {
+            (Answer::InvalidModel(why), _) | (_, Some(Answer::InvalidModel(why))) => Some(why),
+            _ => None,
+        }
     }
 }
 

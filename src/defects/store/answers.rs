@@ -81,7 +81,7 @@ impl Suspect {
     /// `None` if it has no query.
     pub(super) fn case(&self) -> Option<Case> {
         let mut case = Case::unchanged(self.name.clone(), &self.script())?;
-        case.seeks_errors = self.source == Source::Comparison;
+        case.seeks_all_kinds = self.source == Source::Comparison;
         case.grown.clone_from(&self.grown);
         Some(case)
     }

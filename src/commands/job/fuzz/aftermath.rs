@@ -50,10 +50,8 @@ pub(in crate::commands::job) fn recount(
             outcome.defects.iter().filter(|it| it.accuses_one_of(&solvers)).collect();
         let is_excused = |it: &Defect| in_force().find(&Identity::of_finding(it)).is_some();
         wrong = own.iter().filter(|it| !earlier.has_finding(it) && !is_excused(it)).count();
-        unreduced = own
-            .iter()
-            .filter(|it| news::is_unreduced(it) && news::may_be_known(it, &earlier))
-            .count();
+        unreduced =
+            own.iter().filter(|it| it.is_unreduced() && news::may_be_known(it, &earlier)).count();
         new = news::findings(&run.path(names::HUNT), &own, pair, &earlier);
         aftermath.wrong_answers = Some(outcome.wrong_answers() as u64);
         aftermath.other_findings = Some(outcome.other_findings() as u64);

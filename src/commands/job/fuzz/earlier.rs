@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Deserializer, Serialize};
 
-use super::news::is_unreduced;
 use crate::commands::job::decisions::in_force;
 use crate::commands::job::guard::suite::test_of_finding;
 use crate::commands::job::patterns::patterns_within;
@@ -136,7 +135,7 @@ impl Earlier {
 
     fn add_hunt(&mut self, path: &Path) -> anyhow::Result<()> {
         let found = read_json::<Outcome>(&path.join(hunt_names::HUNT))?.unwrap_or_default().defects;
-        let settled = found.iter().filter(|it| !it.once && !is_unreduced(it));
+        let settled = found.iter().filter(|it| it.is_settled());
         add_new(&mut self.findings, found.iter().map(Identity::of_finding));
         add_new(&mut self.settled, settled.map(Identity::of_finding));
         Ok(())
@@ -181,8 +180,7 @@ impl Earlier {
         self.folders.extend(defects.map(|(number, folder)| (name("defect", &number), folder)));
 
         for finding in read_outcome(run)?.defects {
-            let is_settled = !finding.once && !is_unreduced(&finding);
-            if is_settled && finding.accuses_one_of(&[target.to_owned()]) {
+            if finding.is_settled() && finding.accuses_one_of(&[target.to_owned()]) {
                 let folder = finding.folder(&run.join(names::HUNT));
                 self.folders.insert(name("finding", &finding.number), folder);
             }

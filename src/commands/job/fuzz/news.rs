@@ -180,7 +180,7 @@ fn fails_alike(finding: &Defect, hunt: &Path, pair: Pair<'_>) -> bool {
     let of = |solver: &str| record.as_ref()?.testimonies.iter().find(|it| it.solver == solver);
     of(pair.target).zip(of(pair.reference)).is_some_and(|(target, reference)| match finding.kind {
         FindingKind::Crash => reference.crash().is_some(),
-        FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => reference.model_is_wrong(),
+        kind if kind.is_about_model() => reference.model_is_wrong(),
         _ => reference.answers == target.answers,
     })
 }
@@ -191,16 +191,7 @@ pub(super) fn may_be_known(finding: &Defect, earlier: &Earlier) -> bool {
     let mut known = earlier.settled.iter().chain(in_force().all().iter().map(|it| &it.cause));
 
     earlier.has_settled(finding)
-        || (is_unreduced(finding) && known.any(|it| it.has_kind_of(&identity)))
-}
-
-/// Whether the budget left it too large to tell its cause. A crash is told by its place.
-pub(super) fn is_unreduced(finding: &Defect) -> bool {
-    // More time would not help one whose reduction has failed, so that counts as it is.
-    let is_cut = |note: &String| note.contains("budget") || note.contains("stopped");
-
-    finding.unfinished
-        || (finding.size_note.as_ref().is_some_and(is_cut) && finding.kind != FindingKind::Crash)
+        || (finding.is_unreduced() && known.any(|it| it.has_kind_of(&identity)))
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use super::Shown;
 use crate::defects::hunt::findings::Details;
-use crate::defects::hunt::report::{Remarks, Texts, markdown};
+use crate::defects::hunt::report::{Remarks, markdown};
 use crate::defects::hunt::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::FindingKind;
@@ -45,9 +45,8 @@ impl Shown<'_> {
             return written(&self.script, Dialect::SmtLib26, None);
         };
         let is_about_model = match (self.finding.kind, testimony.crash()) {
-            (FindingKind::InvalidModel | FindingKind::SolutionUnsoundness, _) => true,
             (FindingKind::Crash, Some((_, CrashOn::Model | CrashOn::Once))) => testimony.form.model,
-            _ => false,
+            (kind, _) => kind.is_about_model(),
         };
         let asking = is_about_model.then(|| prover.asking_for_model(&self.script)).flatten();
         as_given(asking.as_ref().unwrap_or(&self.script), prover, testimony)
@@ -58,7 +57,7 @@ impl Shown<'_> {
         self.witness.as_ref().map_or_default(Witness::model)
     }
 
-    fn last_answers(&self) -> &[Testimony] {
+    pub(in crate::defects::hunt) fn last_answers(&self) -> &[Testimony] {
         self.denied.as_ref().unwrap_or(&self.testimonies)
     }
 
@@ -79,16 +78,8 @@ impl Shown<'_> {
         remarks: Remarks<'_>,
     ) -> Result<String, PrintError> {
         let guilty = self.guilty(provers);
-        let texts = Texts {
-            script: &self.text(provers)?,
-            assignment: &self.assignment(),
-            finding: &self.finding,
-            dialect: guilty.map_or(Dialect::SmtLib26, |(prover, _)| prover.dialect()),
-            testimonies: self.last_answers(),
-            seen: self.is_once().then_some(&self.testimonies),
-            remarks,
-        };
-        let mut page = markdown(self.found, &texts);
+        let dialect = guilty.map_or(Dialect::SmtLib26, |(prover, _)| prover.dialect());
+        let mut page = markdown(self.found, self, &self.text(provers)?, dialect, remarks);
         let own = guilty.and_then(|(prover, said)| as_given(&self.script, prover, said).ok());
 
         if without_own_options(&self.script).is_some() {

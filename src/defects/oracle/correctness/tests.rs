@@ -1,25 +1,12 @@
 //! Judgements over made-up testimonies.
 
 use super::*;
-use crate::defects::oracle::prover::Form;
-use msf_solvers::evaluate::evaluation::Timed;
+use crate::defects::oracle::scripted::Scripted;
 
 fn testimony(solver: &str, answer: &Answer, verdict: ModelVerdict) -> Testimony {
     let answers = if answer.is_solved() { vec![answer.name().to_owned()] } else { Vec::new() };
-    Testimony {
-        solver: solver.to_owned(),
-        version: "1".to_owned(),
-        command: solver.to_owned(),
-        form: Form::default(),
-        timed: Timed::new(answer.clone(), 0.1),
-        answers,
-        model: String::new(),
-        verdict,
-        own_check: None,
-        check_command: None,
-        check_seconds: 0.0,
-        crashed_once: None,
-    }
+    let said = Testimony::in_passing(&Scripted::new("", |_| Answer::Sat), answer.clone(), 0.1);
+    Testimony { solver: solver.to_owned(), answers, verdict, ..said }
 }
 
 fn accused(truth: Truth, testimonies: &[Testimony]) -> Vec<(FindingKind, String)> {
@@ -141,12 +128,7 @@ fn a_crash_names_the_question_that_it_came_on() {
 
 #[test]
 fn a_wrong_model_is_one_finding_whether_or_not_another_solver_says_unsat() {
-    let finding = |kind, solver: &str| Finding {
-        kind,
-        solvers: vec![solver.to_owned()],
-        because: String::new(),
-        evidence: Vec::new(),
-    };
+    let finding = |kind, solver: &str| Finding::new(kind, solver, "", Vec::new());
     let model = finding(FindingKind::InvalidModel, "a");
     assert!(model.is_like(&finding(FindingKind::SolutionUnsoundness, "a")));
     assert!(
