@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, ensure};
+use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
 use super::identity::Identity;
@@ -132,12 +132,13 @@ impl Decisions {
         let kept = self.all.iter().filter(|it| !goes(it));
         let written = Decisions::parse(&self.path, text).ok();
         let written = written.filter(|it| it.all.iter().eq(kept.chain(new)));
-        ensure!(
-            written.is_some(),
-            "{} stays as it is, because not each of its decisions begins with a line {HEADER}",
-            self.path.display()
-        );
-        Ok(written.iter().try_for_each(|it| write_atomically(&self.path, it.text.as_bytes()))?)
+        let written = written.with_context(|| {
+            format!(
+                "{} stays as it is, because not each of its decisions begins with a line {HEADER}",
+                self.path.display()
+            )
+        })?;
+        Ok(write_atomically(&self.path, written.text.as_bytes())?)
     }
 }
 

@@ -110,15 +110,6 @@ impl Begun {
         let Begun { args, seeds, before, .. } = self;
         let pool = msf_support::threads::thread_pool(args.jobs.get())?;
         let order = args.shuffle.then(|| seeds.shuffled(args.seed));
-        let plan = Plan {
-            scripts: args.scripts(),
-            budget: args.budget,
-            until: args.until,
-            order: order.as_deref(),
-            configurations: configurations.as_ref(),
-            lists,
-            ..Plan::new(args.limit(), &pool)
-        };
         let spent = Duration::try_from_secs_f64(before.wall_seconds).unwrap_or(Duration::MAX);
         let left = args.time.map(|time| time.saturating_sub(spent));
         let deadline = left.and_then(|left| Instant::now().checked_add(left));
@@ -139,7 +130,17 @@ impl Begun {
         console.title(&format!("{}, seed {}", names.join(", "), args.seed));
         let display = Display::new(&console, seeds, args, before);
         let screening = args.screening();
-        let plan = Plan { heard: &|testimonies| display.heard(testimonies), ..plan };
+        let plan = Plan {
+            scripts: args.scripts(),
+            budget: args.budget,
+            until: args.until,
+            limit: args.limit(),
+            pool: &pool,
+            order: order.as_deref(),
+            configurations: configurations.as_ref(),
+            lists,
+            heard: &|testimonies| display.heard(testimonies),
+        };
 
         // This keeps the root of the scratch folders, which each run would otherwise make and remove.
         let _scratch = Scratch::new()?;

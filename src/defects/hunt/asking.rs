@@ -24,27 +24,11 @@ pub(super) struct Asking<'a> {
     pub(super) interrupt: &'a Interrupt,
 }
 
-/// Which scripts a job gets.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Blocks {
-    Single,
-    /// At most so many, which are first asked about in one process.
-    Together(usize),
-}
-
-impl Blocks {
-    pub(super) fn size(self) -> usize {
-        match self {
-            Blocks::Single => 1,
-            Blocks::Together(most) => most,
-        }
-    }
-}
-
 impl Asking<'_> {
-    /// Asks about these scripts in their order, while the hunt goes on.
-    pub(super) fn ask_block(self, cases: &[Case], blocks: Blocks) -> Vec<Asked> {
-        let agreed = if blocks == Blocks::Single { None } else { self.ask_together(cases) };
+    /// Asks about these scripts in their order, while the hunt goes on. If they go together,
+    /// they are first asked about in one process.
+    pub(super) fn ask_block(self, cases: &[Case], go_together: bool) -> Vec<Asked> {
+        let agreed = if go_together { self.ask_together(cases) } else { None };
         let mut agreed = agreed.into_iter().flatten();
 
         let ask = |case| {

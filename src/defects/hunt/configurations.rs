@@ -121,6 +121,10 @@ mod tests {
         texts.iter().map(|text| text.parse().expect("a solver")).collect()
     }
 
+    fn case(number: u32) -> Case {
+        Case::open("seed".to_owned(), number, Script::default())
+    }
+
     #[test]
     fn a_solver_has_a_configuration_for_each_set_and_without_sets_its_own() {
         let solvers = specs(&["z3@5.4.1 a=1", "cvc5"]);
@@ -145,12 +149,8 @@ mod tests {
             Configurations::new(&[0, 0, 0, 1].map(|number| (number, false)), 0.0, 7);
         let mut times = [0; 4];
         for number in 0..600 {
-            let places =
-                configurations.of(&Case::open("seed".to_owned(), number, Script::default()));
-            assert_eq!(
-                places,
-                configurations.of(&Case::open("seed".to_owned(), number, Script::default()))
-            );
+            let places = configurations.of(&case(number));
+            assert_eq!(places, configurations.of(&case(number)));
             assert_eq!((places.len(), places[1]), (2, 3));
             times[places[0]] += 1;
         }
@@ -164,9 +164,7 @@ mod tests {
             let configurations = Configurations::new(&solvers, share, 7);
             let mut times = [0; 5];
             for number in 0..600 {
-                let places =
-                    configurations.of(&Case::open("seed".to_owned(), number, Script::default()));
-                for place in places {
+                for place in configurations.of(&case(number)) {
                     times[place] += 1;
                 }
             }

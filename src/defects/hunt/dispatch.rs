@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use super::asking::{Asked, Asking, Blocks};
+use super::asking::{Asked, Asking};
 use super::source::{Case, Source};
 use super::step::{Counting, Step};
 use super::{Ended, Keeper, Position, State};
@@ -71,11 +71,11 @@ impl<'p, 'a> Dispatch<'p, 'a> {
     }
 
     /// Hunts from `state` on, and keeps it up to date.
-    pub(super) fn run<E: From<OracleError>>(
+    pub(super) fn run(
         mut self,
         state: &mut State,
-        keeper: &mut dyn Keeper<E>,
-    ) -> Result<Ended, E> {
+        keeper: &mut dyn Keeper,
+    ) -> anyhow::Result<Ended> {
         let Asking { plan, allowance, .. } = self.asking;
         let mut counting = Counting::new(plan, allowance, self.interrupt);
 
@@ -154,18 +154,15 @@ impl<'p, 'a> Dispatch<'p, 'a> {
     /// Gives the jobs the scripts of the next step, and returns the number of their blocks.
     fn submit(&self, cases: Vec<Case>) -> usize {
         let asking = self.asking;
-        let blocks = match self.source.together() {
-            most @ 2.. if asking.plan.configurations.is_none() => Blocks::Together(most),
-            _ => Blocks::Single,
-        };
+        let size = if asking.plan.configurations.is_none() { self.source.together() } else { 1 };
         let step = self.first + self.begun.len();
-        let count = cases.len().div_ceil(blocks.size());
+        let count = cases.len().div_ceil(size);
 
         let mut cases = cases.into_iter();
         for place in 0..count {
-            let block: Vec<Case> = cases.by_ref().take(blocks.size()).collect();
+            let block: Vec<Case> = cases.by_ref().take(size).collect();
             self.pool.submit(Priority::Ordinary, move |_| {
-                let asked = asking.ask_block(&block, blocks);
+                let asked = asking.ask_block(&block, size > 1);
                 Answered { step, place, asked: block.into_iter().zip(asked).collect() }
             });
         }

@@ -10,24 +10,15 @@ const AT_ONCE: usize = 8;
 /// Formulas of each of these in a round.
 const A_ROUND: u32 = 40;
 
-/// How many small formulas are asked about in one process, unless the user says otherwise.
-pub(crate) const TOGETHER: usize = 40;
-
 /// Formulas of a generator, numbered from 1.
 #[derive(Debug)]
 pub(crate) struct Fresh {
-    generator: Layered,
-    name: &'static str,
-    together: usize,
-    seed: u64,
-}
-
-impl Fresh {
-    /// The formulas of a generator of this name that a master seed gives, so many of which may be
-    /// asked about in one process.
-    pub(crate) fn new(generator: Layered, name: &'static str, together: usize, seed: u64) -> Self {
-        Fresh { generator, name, together, seed }
-    }
+    pub(crate) generator: Layered,
+    pub(crate) name: &'static str,
+    /// How many may be asked about in one process.
+    pub(crate) together: usize,
+    /// The master seed.
+    pub(crate) seed: u64,
 }
 
 impl Source for Fresh {

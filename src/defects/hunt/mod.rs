@@ -44,15 +44,14 @@ mod together;
 pub(crate) mod unchecked;
 pub(crate) mod witness;
 
-use std::sync::LazyLock;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::correctness::{Finding, FindingKind};
+use crate::defects::oracle::no_thread;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::Testimony;
-use crate::defects::oracle::{OracleError, no_thread};
 use asking::Asking;
 use configurations::Configurations;
 use dispatch::Dispatch;
@@ -93,9 +92,6 @@ impl Found {
     }
 }
 
-/// Nothing is known.
-static NO_LISTS: LazyLock<Lists> = LazyLock::new(Lists::default);
-
 /// When a hunt ends, and how it asks.
 #[derive(Clone, Copy)]
 pub(crate) struct Plan<'a> {
@@ -120,32 +116,7 @@ pub(crate) struct Plan<'a> {
     pub heard: &'a (dyn Fn(&[Testimony]) + Sync),
 }
 
-impl std::fmt::Debug for Plan<'_> {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Plan { scripts, budget, until, limit, .. } = self;
-        let mut shown = f.debug_struct("Plan");
-        shown.field("instances", scripts).field("budget", budget).field("until", until);
-        shown.field("limit", limit).finish_non_exhaustive()
-    }
-}
-
-impl<'a> Plan<'a> {
-    /// A hunt that nothing bounds but its seeds.
-    pub(crate) fn new(limit: Duration, pool: &'a rayon::ThreadPool) -> Self {
-        let (scripts, heard) = (u64::MAX, &|_: &[Testimony]| {});
-        Plan {
-            scripts,
-            budget: None,
-            until: None,
-            limit,
-            pool,
-            order: None,
-            configurations: None,
-            lists: &NO_LISTS,
-            heard,
-        }
-    }
-
+impl Plan<'_> {
     /// The number of the seed whose turn this is.
     fn seed_at(&self, turn: usize) -> usize {
         self.order.and_then(|order| order.get(turn).copied()).unwrap_or(turn)
@@ -207,7 +178,7 @@ pub(crate) enum Ended {
 }
 
 /// Who keeps what a hunt finds.
-pub(crate) trait Keeper<E> {
+pub(crate) trait Keeper {
     /// Keeps a finding, and counts what that has cost in `tally`. If `is_counted` is false, a hunt
     /// that goes on finds it again.
     fn keep(
@@ -216,11 +187,11 @@ pub(crate) trait Keeper<E> {
         is_counted: bool,
         tally: &mut Tally,
         left: Option<Duration>,
-    ) -> Result<(), E>;
+    ) -> anyhow::Result<()>;
 
     /// All that was kept so far is counted in `state`. What was kept after the last call is found
     /// again by a hunt that goes on from there.
-    fn settle(&mut self, state: &State) -> Result<(), E>;
+    fn settle(&mut self, state: &State) -> anyhow::Result<()>;
 }
 
 /// Asks `provers` about what `source` makes, round by round, from where `state` is, and hands each
@@ -228,15 +199,15 @@ pub(crate) trait Keeper<E> {
 /// up to the moment, whatever ends the hunt. An interrupt ends it early, and is no error; it is in
 /// the middle of a step then, and what it was asking is asked again when it goes on. What was asked
 /// together with the finding that ends it is not counted.
-pub(crate) fn hunt<E: From<OracleError>>(
+pub(crate) fn hunt(
     source: &dyn Source,
     provers: &[&dyn Prover],
     plan: &Plan<'_>,
     screening: &Screening,
-    keeper: &mut dyn Keeper<E>,
+    keeper: &mut dyn Keeper,
     state: &mut State,
     interrupt: &Interrupt,
-) -> Result<Ended, E> {
+) -> anyhow::Result<Ended> {
     let allowance = &Allowance::new(state.tally.left_of(plan.budget));
 
     let hunted = interrupt.until(None, |halt| {

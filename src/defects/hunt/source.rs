@@ -72,12 +72,12 @@ impl Case {
 
     /// The same case with another script. A printed assignment counts only if it satisfies that.
     pub(super) fn move_to(&self, script: &Script, assignment: Option<&str>) -> Case {
-        let case = Case { grown: None, assignment: None, ..self.with_script(script.clone()) };
         let values = assignment.and_then(|it| model::read(it, "", script, Dialect::SmtLib26).ok());
         let holds =
             |it: &Interpretation| worth(script, it, Limits::SMALL) == ModelVerdict::Satisfies;
 
-        Case { assignment: values.filter(holds), status: None, ..case }
+        let case = self.with_script(script.clone());
+        Case { assignment: values.filter(holds), status: None, grown: None, ..case }
     }
 
     /// A script that an assignment satisfies; that is made sure of.
@@ -112,9 +112,7 @@ pub(crate) trait Source: Sync {
     fn seeds(&self) -> usize;
 
     /// The name of a seed.
-    fn name(&self, seed: usize) -> String {
-        format!("seed {}", seed + 1)
-    }
+    fn name(&self, seed: usize) -> String;
 
     /// The scripts of a seed in a round; `None` if it gives none. Equal arguments give equal
     /// scripts.
@@ -131,16 +129,7 @@ pub(crate) trait Source: Sync {
 
 /// The seeds themselves, once each.
 #[derive(Debug)]
-pub(crate) struct Themselves<'a> {
-    seeds: &'a dyn Seeds,
-}
-
-impl<'a> Themselves<'a> {
-    /// These seeds.
-    pub(crate) fn new(seeds: &'a dyn Seeds) -> Self {
-        Themselves { seeds }
-    }
-}
+pub(crate) struct Themselves<'a>(pub(crate) &'a dyn Seeds);
 
 /// What a script that asks once says of the answer.
 fn status_of(script: &Script) -> Option<String> {
@@ -158,19 +147,19 @@ fn status_of(script: &Script) -> Option<String> {
 
 impl Source for Themselves<'_> {
     fn seeds(&self) -> usize {
-        self.seeds.count()
+        self.0.count()
     }
 
     fn name(&self, seed: usize) -> String {
-        self.seeds.name(seed)
+        self.0.name(seed)
     }
 
     fn cases(&self, seed: usize, round: u32) -> Result<Option<Vec<Case>>, Unusable> {
         if round > 0 {
             return Ok(None);
         }
-        let script = self.seeds.read(seed)?;
-        let name = self.seeds.name(seed);
+        let script = self.0.read(seed)?;
+        let name = self.0.name(seed);
         let unfit = Unusable::Unfit(format!("{name} {NO_QUERY}"));
         Ok(Some(vec![Case::unchanged(name, &script).ok_or(unfit)?]))
     }
@@ -211,9 +200,9 @@ pub(crate) trait FirstAssignment: Debug + Sync {
 /// satisfy the seed, the second is any, the third is inclined to refute it, and so on.
 #[derive(Debug)]
 pub(crate) struct Storm<'a> {
-    pub(crate) seeds: &'a dyn Seeds,
+    seeds: &'a dyn Seeds,
     settings: StormSettings,
-    first: Option<&'a dyn FirstAssignment>,
+    pub(crate) first: Option<&'a dyn FirstAssignment>,
     /// The seeds as they are used: without `let`s and questions.
     prepared: Prepared<Script>,
 }
@@ -222,11 +211,6 @@ impl<'a> Storm<'a> {
     /// STORM on these seeds; those that [`prepared`] does not take give nothing.
     pub(crate) fn new(seeds: &'a dyn Seeds, settings: StormSettings) -> Self {
         Storm { seeds, settings, first: None, prepared: Prepared::new() }
-    }
-
-    /// The same, with first assignments from somebody.
-    pub(crate) fn with_first(self, first: &'a dyn FirstAssignment) -> Self {
-        Storm { first: Some(first), ..self }
     }
 
     /// The assignment of a round, and how many CPU seconds of solvers it took.

@@ -109,13 +109,13 @@ impl<'a> Counting<'a> {
     }
 
     /// Counts the next step in `state`, as far as it has come.
-    pub(super) fn count<E: From<OracleError>>(
+    pub(super) fn count(
         &mut self,
         step: Step,
         asked: impl Iterator<Item = (Case, Asked)>,
         state: &mut State,
-        keeper: &mut dyn Keeper<E>,
-    ) -> Result<(), E> {
+        keeper: &mut dyn Keeper,
+    ) -> anyhow::Result<()> {
         if self.counts {
             state.position = step.begin;
         }
@@ -137,13 +137,13 @@ impl<'a> Counting<'a> {
         keeper.settle(state)
     }
 
-    fn count_case<E: From<OracleError>>(
+    fn count_case(
         &mut self,
         case: &Case,
         asked: Asked,
         state: &mut State,
-        keeper: &mut dyn Keeper<E>,
-    ) -> Result<(), E> {
+        keeper: &mut dyn Keeper,
+    ) -> anyhow::Result<()> {
         match asked {
             Some(Ok(Ok(heard))) if !heard.found.is_empty() => {
                 return self.keep_findings(case, heard, state, keeper);
@@ -165,13 +165,13 @@ impl<'a> Counting<'a> {
         Ok(())
     }
 
-    fn keep_findings<E>(
+    fn keep_findings(
         &mut self,
         case: &Case,
         heard: Heard,
         state: &mut State,
-        keeper: &mut dyn Keeper<E>,
-    ) -> Result<(), E> {
+        keeper: &mut dyn Keeper,
+    ) -> anyhow::Result<()> {
         let Plan { until, lists, .. } = *self.plan;
         if self.counts {
             // What comes now may not come to be counted.

@@ -9,6 +9,7 @@ use super::source::{Storm, StormSettings, Themselves};
 use super::*;
 use crate::defects::hunt::kept::KeptFinding;
 use crate::defects::oracle::scripted::Scripted;
+use msf_smt::operator::storm::{Bounds, depth};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_solvers::solver::answer::Answer;
@@ -27,7 +28,7 @@ fn seeds() -> Vec<(String, Script)> {
                 (assert (or (= x 4) (str.contains a \"needle\")))\n\
                 (assert (not (= (str.len a) (+ x 1))))\n\
                 (assert (= (str.replace a \"b\" \"c\") a))\n(check-sat)\n";
-    vec![("seed".to_owned(), Script::read(text))]
+    parsed(text)
 }
 
 fn run(
@@ -36,20 +37,32 @@ fn run(
     scripts: u64,
     jobs: usize,
 ) -> (Tally, Vec<Found>) {
-    run_within(None, source, provers, scripts, jobs)
+    run_by(&plan(scripts, &threads(jobs)), source, provers)
 }
 
-fn run_within(
-    budget: Option<Duration>,
-    source: &dyn Source,
-    provers: &[&dyn Prover],
-    scripts: u64,
-    jobs: usize,
-) -> (Tally, Vec<Found>) {
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs).build().expect("threads");
-    let plan = Plan { scripts, budget, ..Plan::new(Duration::from_secs(1), &pool) };
+fn threads(jobs: usize) -> rayon::ThreadPool {
+    rayon::ThreadPoolBuilder::new().num_threads(jobs).build().expect("threads")
+}
+
+/// A hunt that only the number of its scripts bounds.
+fn plan(scripts: u64, pool: &rayon::ThreadPool) -> Plan<'_> {
+    static LISTS: LazyLock<Lists> = LazyLock::new(Lists::default);
+    Plan {
+        scripts,
+        budget: None,
+        until: None,
+        limit: Duration::from_secs(1),
+        pool,
+        order: None,
+        configurations: None,
+        lists: &LISTS,
+        heard: &|_: &[Testimony]| {},
+    }
+}
+
+fn run_by(plan: &Plan<'_>, source: &dyn Source, provers: &[&dyn Prover]) -> (Tally, Vec<Found>) {
     let (mut list, mut state) = (List::default(), State::default());
-    hunt(source, provers, &plan, &Screening::Off, &mut list, &mut state, &Interrupt::new())
+    hunt(source, provers, plan, &Screening::Off, &mut list, &mut state, &Interrupt::new())
         .expect("no solver runs");
     (state.tally, list.kept)
 }
@@ -63,14 +76,14 @@ struct List {
     stop: Option<(usize, Interrupt)>,
 }
 
-impl Keeper<OracleError> for List {
+impl Keeper for List {
     fn keep(
         &mut self,
         found: Found,
         _: bool,
         tally: &mut Tally,
         _: Option<Duration>,
-    ) -> Result<(), OracleError> {
+    ) -> anyhow::Result<()> {
         self.kept.push(found);
         if let Some((_, interrupt)) =
             self.stop.as_ref().filter(|(after, _)| self.kept.len() >= *after)
@@ -81,29 +94,25 @@ impl Keeper<OracleError> for List {
         Ok(())
     }
 
-    fn settle(&mut self, _: &State) -> Result<(), OracleError> {
+    fn settle(&mut self, _: &State) -> anyhow::Result<()> {
         self.counted = self.kept.len();
         Ok(())
     }
 }
 
+fn settings(incremental: f64, seed: u64) -> StormSettings {
+    StormSettings { bounds: Bounds::default(), incremental, scripts: None, seed }
+}
+
 fn storm(seed: u64) -> Storm<'static> {
     static SEEDS: LazyLock<Vec<(String, Script)>> = LazyLock::new(seeds);
-    let settings = StormSettings {
-        bounds: msf_smt::operator::storm::Bounds::default(),
-        incremental: 0.5,
-        scripts: None,
-        seed,
-    };
-    Storm::new(&*SEEDS, settings)
+    Storm::new(&*SEEDS, settings(0.5, seed))
 }
 
 #[test]
 fn an_assignment_that_decides_no_fragment_does_not_end_a_seed() {
     let seeds = parsed(include_str!("../../../experiments/typefuzz/quantifiers-alternate.smt2"));
-    let bounds = msf_smt::operator::storm::Bounds::default();
-    let storm =
-        Storm::new(&seeds, StormSettings { bounds, incremental: 0.0, scripts: None, seed: 1 });
+    let storm = Storm::new(&seeds, settings(0.0, 1));
     for round in 0..10 {
         assert!(storm.cases(0, round).expect("a usable seed").is_some(), "round {round}");
     }
@@ -122,14 +131,17 @@ fn every_script_of_storm_is_satisfied_and_a_wrong_unsat_is_found() {
 
 #[test]
 fn a_budget_binds_asking_and_minimising() {
+    let pool = threads(1);
+    let plan = Plan { budget: Some(Duration::from_secs(4)), ..plan(100, &pool) };
+
     // Half a second an answer: eight answers are four seconds, and no group of scripts is asked
     // about beyond them.
     let quiet = Scripted::new("quiet", |text| refuted(text, "nothing at all")).taking(0.5);
-    let (tally, _) = run_within(Some(Duration::from_secs(4)), &storm(1), &[&quiet], 100, 1);
+    let (tally, _) = run_by(&plan, &storm(1), &[&quiet]);
     assert_eq!((tally.scripts, tally.solver_seconds), (8, 4.0));
     // Each finding takes a second more.
     let allergic = Scripted::new("allergic", |text| refuted(text, "(")).taking(0.5);
-    let (tally, found) = run_within(Some(Duration::from_secs(4)), &storm(1), &[&allergic], 100, 1);
+    let (tally, found) = run_by(&plan, &storm(1), &[&allergic]);
     assert_eq!((tally.minimising_seconds, found.len()), (8.0, 8), "what was asked about is kept");
     assert_eq!(tally.scripts, 8);
 }
@@ -180,7 +192,7 @@ fn later_steps_are_asked_about_while_one_script_waits() {
     let seeds: Vec<_> = names.flat_map(script).collect();
 
     let prover = Scripted::new("waiting", waits_for_the_others);
-    let (tally, _) = run(&Themselves::new(&seeds), &[&prover], u64::MAX, 2);
+    let (tally, _) = run(&Themselves(&seeds), &[&prover], u64::MAX, 2);
     assert_eq!((tally.scripts, tally.internal_errors.len()), (100, 0));
 }
 
@@ -218,7 +230,7 @@ fn seeds_themselves_are_asked_about_once() {
         Scripted::new("one", |text| refuted(text, "str.contains")).taking(0.5),
         Scripted::new("other", |text| refuted(text, "nothing")).taking(0.5),
     );
-    let (tally, found) = run(&Themselves::new(&seeds()), &[&one, &other], 100, 1);
+    let (tally, found) = run(&Themselves(&seeds()), &[&one, &other], 100, 1);
     assert_eq!((tally.scripts, found.len()), (1, 0), "unsat against unknown is no contradiction");
 }
 
@@ -239,8 +251,7 @@ fn nobody_is_accused_of_giving_up_as_the_script_itself_told_it_to() {
     for (option, question) in
         [("(set-option :smt.relevancy 0)\n", "(check-sat)"), ("", "(check-sat-using skip)")]
     {
-        let (tally, found) =
-            run(&Themselves::new(&bit_vectors(option, question)), &[&solver], 10, 1);
+        let (tally, found) = run(&Themselves(&bit_vectors(option, question)), &[&solver], 10, 1);
         assert!(found.is_empty(), "{question}: {:?}", found[0].finding);
         assert_eq!((tally.scripts, tally.excused), (1, 1));
         assert_eq!(
@@ -268,7 +279,7 @@ fn nobody_is_accused_of_giving_up_as_the_script_itself_told_it_to() {
                 Answer::Sat
             }
         });
-        let (tally, found) = run(&Themselves::new(&seeds), &[&never], 10, 1);
+        let (tally, found) = run(&Themselves(&seeds), &[&never], 10, 1);
         assert_eq!(
             (found.len(), tally.excused),
             (0, u64::from(!option.contains("solver"))),
@@ -281,7 +292,7 @@ fn nobody_is_accused_of_giving_up_as_the_script_itself_told_it_to() {
 fn a_defect_that_persists_without_own_options_is_reported_without_them() {
     let stubborn = Scripted::new("stubborn", |_| Answer::Unknown(String::new()));
     let seeds = bit_vectors("(set-option :smt.relevancy 0)\n", "(check-sat-using smt)");
-    let (tally, found) = run(&Themselves::new(&seeds), &[&stubborn], 10, 1);
+    let (tally, found) = run(&Themselves(&seeds), &[&stubborn], 10, 1);
     assert_eq!((found.len(), tally.excused), (1, 0));
     assert_eq!(found[0].finding.kind, FindingKind::Incompleteness);
     let text = found[0].case.script.print();
@@ -297,7 +308,7 @@ fn a_crash_keeps_the_options_under_which_it_was_seen() {
         if text.contains("relevancy") { Answer::Crash("signal 11".to_owned()) } else { Answer::Sat }
     });
     let seeds = bit_vectors("(set-option :smt.relevancy 0)\n", "(check-sat)");
-    let (_, found) = run(&Themselves::new(&seeds), &[&fragile], 10, 1);
+    let (_, found) = run(&Themselves(&seeds), &[&fragile], 10, 1);
     assert_eq!(found.len(), 1);
     let text = found[0].case.script.print();
     assert!(text.contains("relevancy"), "{text}");
@@ -308,14 +319,14 @@ fn an_answer_against_the_status_of_a_seed_is_mentioned_and_accuses_nobody() {
     let seeds = bit_vectors("(set-info :status sat)\n", "(check-sat)");
     let (agrees, differs) =
         (Scripted::new("agrees", |_| Answer::Unsat), Scripted::new("differs", |_| Answer::Unsat));
-    let (tally, found) = run(&Themselves::new(&seeds), &[&agrees, &differs], 10, 1);
+    let (tally, found) = run(&Themselves(&seeds), &[&agrees, &differs], 10, 1);
     assert!(found.is_empty());
     let line = |solver: &str| format!("{solver} answers unsat to seed, which says :status sat");
     assert_eq!(tally.against_status, [line("agrees"), line("differs")]);
     let outcome = outcome::Outcome { complete: true, tally, ..Default::default() };
     assert!(outcome.text().contains(&format!("note: {}\n", line("agrees"))), "{}", outcome.text());
     let (yes, no) = (Scripted::new("yes", |_| Answer::Sat), Scripted::new("no", |_| Answer::Unsat));
-    let (_, found) = run(&Themselves::new(&seeds), &[&yes, &no], 10, 1);
+    let (_, found) = run(&Themselves(&seeds), &[&yes, &no], 10, 1);
     assert_eq!(found[0].finding.kind, FindingKind::Disagreement);
     let shown = shown::Shown::as_found(&found[0], &[]);
     let page =
@@ -329,8 +340,8 @@ fn a_hunt_that_is_stopped_at_any_finding_goes_on_as_if_it_had_not_been() {
     let (whole, found) = run(&storm(3), &[&allergic], 60, 3);
     let text = |found: &Found| found.case.script.print();
     let texts = |found: &[Found]| found.iter().map(text).collect::<Vec<_>>();
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(3).build().expect("threads");
-    let plan = Plan { scripts: 60, ..Plan::new(Duration::from_secs(1), &pool) };
+    let pool = threads(3);
+    let plan = plan(60, &pool);
     let (mut state, mut counted, mut stops) = (State::default(), Vec::new(), 0);
     loop {
         let interrupt = Interrupt::new();
@@ -378,43 +389,30 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
     }
     let seeds = OneInTwo(bit_vectors("", "(check-sat)"));
     let says_sat = Scripted::new("says sat", |_| Answer::Sat);
-    let (tally, _) = run(&Themselves::new(&seeds), &[&says_sat], 100, 2);
+    let (tally, _) = run(&Themselves(&seeds), &[&says_sat], 100, 2);
     assert_eq!((tally.scripts, tally.unreadable_seeds, tally.barren_seeds), (10, 10, 0));
     assert_eq!(
         (tally.left_out.len(), tally.left_out[1].as_str()),
         (8, "2.smt2: the file is empty")
     );
     assert!(tally.reasons().ends_with("  and 2 more\n"), "{}", tally.reasons());
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
+    let pool = threads(1);
     let order: Vec<usize> = (0..20).rev().collect();
-    let plan = Plan { scripts: 1, order: Some(&order), ..Plan::new(Duration::from_secs(1), &pool) };
-    let (mut list, mut state) = (List::default(), State::default());
-    hunt(
-        &Themselves::new(&seeds),
-        &[&says_sat],
-        &plan,
-        &Screening::Off,
-        &mut list,
-        &mut state,
-        &Interrupt::new(),
-    )
-    .expect("no solver runs");
-    assert_eq!((state.tally.scripts, state.tally.left_out.len()), (1, 0), "seed 19 comes first");
+    let plan = Plan { order: Some(&order), ..plan(1, &pool) };
+    let (tally, _) = run_by(&plan, &Themselves(&seeds), &[&says_sat]);
+    assert_eq!((tally.scripts, tally.left_out.len()), (1, 0), "seed 19 comes first");
 }
 
 /// A finding of STORM's, of which this part of the scripts asks several times.
 fn first_found(solver: &dyn Prover, incremental: f64, shows: impl Fn(&Script) -> bool) -> Found {
-    let bounds = msf_smt::operator::storm::Bounds::default();
-    let settings = StormSettings { bounds, incremental, scripts: None, seed: 5 };
-    let (_, found) = run(&Storm::new(&seeds(), settings), &[solver], 60, 1);
+    let (_, found) = run(&Storm::new(&seeds(), settings(incremental, 5)), &[solver], 60, 1);
     found.into_iter().find(|found| shows(&found.case.script)).expect("a finding")
 }
 
 fn least_by_bounds(found: &Found, solver: &dyn Prover) -> Script {
     let kept =
         KeptFinding::of(found, &[solver], Duration::from_secs(1), None).expect("it can be kept");
-    let bounds = msf_smt::operator::storm::Bounds::default();
-    by_bounds(&found.case, bounds, &kept, 3, &Interrupt::new()).expect("no solver runs")
+    by_bounds(&found.case, Bounds::default(), &kept, 3, &Interrupt::new()).expect("no solver runs")
 }
 
 #[test]
@@ -423,7 +421,7 @@ fn the_least_bounds_that_show_a_defect_are_those_of_what_shows_it() {
     let found = first_found(&allergic, 0.0, |script| script.assertions().count() > 5);
     let least = least_by_bounds(&found, &allergic);
     assert_eq!(least.assertions().count(), 1);
-    assert!(msf_smt::operator::storm::depth(&least) <= 1, "an atom, or its negation");
+    assert!(depth(&least) <= 1, "an atom, or its negation");
     assert!(least.print().contains("str.contains"));
 }
 
@@ -437,5 +435,5 @@ fn a_defect_of_incremental_mode_stays_one_within_its_bounds() {
     assert!(least.is_incremental());
     assert_eq!(least.assertions().count(), 2, "one before the first question, and one after it");
     // The assignment satisfies one assertion as it is, or its negation.
-    assert!(msf_smt::operator::storm::depth(&least) <= 1);
+    assert!(depth(&least) <= 1);
 }

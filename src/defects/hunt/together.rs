@@ -35,8 +35,7 @@ pub(super) fn agreed(
         let answers: Option<Vec<&Answer>> =
             all.iter().map(|each| each.answers[place].as_ref()).collect();
         let answers = answers?;
-        let contradict = answers.contains(&&Answer::Sat) && answers.contains(&&Answer::Unsat);
-        if contradict {
+        if answers.contains(&&Answer::Sat) && answers.contains(&&Answer::Unsat) {
             return None;
         }
         let share = |at: usize| all[at].seconds / cases.len() as f64;

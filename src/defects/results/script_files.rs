@@ -5,14 +5,12 @@ use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
 use super::{has_store, list, name_of, scripts_at};
-use crate::defects::hunt::outcome::names::FINDINGS;
+use crate::defects::hunt::outcome::names::{ASSIGNMENT, FINDINGS};
 use crate::defects::store::views::{CLUSTERS, EXAMPLES, PROBABLE, SCRIPT};
 use msf_smt::text::{log, uncompressed_name};
 use msf_support::storage::names::{CANDIDATES, DEFECTS, PATTERN, REDUCED};
 use msf_support::storage::version;
 
-/// The file that holds an assignment that satisfies a script.
-const ASSIGNMENT: &str = "assignment.smt2";
 /// The folders of a run, of a triage and of a hunt that hold defects.
 const OF_DEFECTS: &[&str] = &[DEFECTS, CLUSTERS, FINDINGS];
 const WITH_CANDIDATES: &[&str] = &[DEFECTS, CLUSTERS, FINDINGS, CANDIDATES];

@@ -1,6 +1,5 @@
 //! The solvers of a run in their roles.
 
-use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -12,7 +11,7 @@ use crate::defects::oracle::references::Reference;
 use crate::defects::store::Solvers;
 use crate::fuzzing::bench::Bench;
 use crate::fuzzing::config::{NOT_INSTRUMENTED, Resolved, RunConfig};
-use crate::fuzzing::record::format::{Environment, LineTable, SolverRecord};
+use crate::fuzzing::record::format::{Environment, LineTable};
 use msf_smt::generator;
 use msf_solvers::evaluate::{Fusion, Instrumented};
 use msf_solvers::solver::fragments::{LOGIC, rejected, shared_fragment};
@@ -65,7 +64,7 @@ pub(super) struct Roles {
     pub(super) verifiers: Vec<Solver>,
     between: Vec<Solver>,
     /// What the user should know of them before the run begins.
-    notes: Vec<String>,
+    pub(super) notes: Vec<String>,
 }
 
 impl Roles {
@@ -129,11 +128,6 @@ impl Roles {
         )?;
         let solvers = Solvers { target, reference, further, verifiers, between, fragment };
         Ok(Bench::new(solvers, instrumented, config, jobs))
-    }
-
-    /// What the user should know of the solvers before the run begins.
-    pub(super) fn notes(&self) -> &[String] {
-        &self.notes
     }
 
     /// Writes the versions of target and references into a configuration where a name alone may
@@ -208,12 +202,8 @@ impl Roles {
             machine: Machine::this(),
             following: Some(Following::here()),
             started_at: seconds,
-            solvers: self.records(),
+            solvers: self.solvers().map(|(role, solver)| (role, record(solver))).collect(),
         }
-    }
-
-    fn records(&self) -> BTreeMap<String, SolverRecord> {
-        self.solvers().map(|(role, solver)| (role, record(solver))).collect()
     }
 
     /// The solvers with the names of their roles.

@@ -142,8 +142,7 @@ pub(crate) fn begin(
         .map(|folder| seeds::read(folder, &config, &accepted, console))
         .transpose()?;
     let mut seeds = seeds.unwrap_or_default();
-    let (notes, lines, environment) =
-        (roles.notes().to_vec(), roles.lines(), roles.environment(jobs));
+    let (notes, lines, environment) = (roles.notes.clone(), roles.lines(), roles.environment(jobs));
     let mut bench = roles.into_bench(&config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
     known.iter().try_for_each(|path| add_known(&mut store, path, scope))?;

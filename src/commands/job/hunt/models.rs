@@ -13,6 +13,7 @@ use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::signature::table;
 use msf_smt::smtlib::sort::Sort;
 use msf_smt::smtlib::term::TermId;
+use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
 /// A solver that is asked for a model of each seed, and where it says `unsat`, of the negation.
@@ -26,35 +27,20 @@ pub(super) struct Models<'a> {
 
 impl FirstAssignment for Models<'_> {
     fn of(&self, script: &Script) -> Result<(Option<Interpretation>, f64), OracleError> {
-        let script = questions_only(script);
-        let (said, seconds) = self.ask(&script)?;
-        Ok(match said {
-            Said::Model(given) => (Some(*given), seconds),
-            Said::Nothing => (None, seconds),
-            Said::Unsat => match self.ask(&negated(&script))? {
-                (Said::Model(given), more) => (Some(*given), seconds + more),
-                (_, more) => (None, seconds + more),
-            },
-        })
-    }
-}
+        let ask = |script: &Script| Testimony::of(&self.prover, script, self.limit, self.interrupt);
+        let mut script = questions_only(script);
+        let mut said = ask(&script)?;
+        let mut seconds = said.seconds();
 
-enum Said {
-    Model(Box<Interpretation>),
-    Unsat,
-    Nothing,
-}
-
-impl Models<'_> {
-    fn ask(&self, script: &Script) -> Result<(Said, f64), OracleError> {
-        let testimony = Testimony::of(&self.prover, script, self.limit, self.interrupt)?;
-        let said = match testimony.timed.answer.name() {
-            "unsat" => Said::Unsat,
-            "sat" => model::read(&testimony.model, "model", script, self.prover.dialect())
-                .map_or(Said::Nothing, |given| Said::Model(Box::new(given))),
-            _ => Said::Nothing,
-        };
-        Ok((said, testimony.seconds()))
+        if said.timed.answer == Answer::Unsat {
+            script = negated(&script);
+            said = ask(&script)?;
+            seconds += said.seconds();
+        }
+        if said.timed.answer != Answer::Sat {
+            return Ok((None, seconds));
+        }
+        Ok((model::read(&said.model, "model", &script, self.prover.dialect()).ok(), seconds))
     }
 }
 

@@ -235,7 +235,7 @@ fn seeds_of(folder: &Path, args: &HuntRequest) -> anyhow::Result<SeedFiles> {
              none"
         }
     );
-    if needs_none { Ok(SeedFiles::none()) } else { SeedFiles::list(folder, &args.seeds) }
+    if needs_none { Ok(SeedFiles::default()) } else { SeedFiles::list(folder, &args.seeds) }
 }
 
 /// Solvers with their versions, for people.

@@ -32,7 +32,7 @@ fn located(folder: &Path, path: &Path) -> PathBuf {
 }
 
 /// Scripts by their paths.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(in crate::commands::job) struct SeedFiles {
     /// Where relative paths start; empty for the working folder.
     folder: PathBuf,
@@ -50,11 +50,6 @@ struct Ambiguous {
 }
 
 impl SeedFiles {
-    /// No seeds.
-    pub(super) fn none() -> SeedFiles {
-        SeedFiles { folder: PathBuf::new(), paths: Vec::new(), ambiguous: Mutex::default() }
-    }
-
     /// The scripts at these paths, folders searched through, in the order of their names. None is
     /// opened.
     pub(in crate::commands::job) fn list(
@@ -117,11 +112,9 @@ impl SeedFiles {
         let mut ambiguous = self.ambiguous.lock();
         let Ambiguous { met, told } = &mut *ambiguous;
         let room = SHOWN_AMBIGUOUS.saturating_sub(*told);
-        let new: Vec<(usize, Dialect)> =
-            met.iter().map(|(seed, dialect)| (*seed, *dialect)).collect();
-        *told += new.len();
         // Those that are told of need not be remembered: each is met in the first round.
-        met.clear();
+        let new = std::mem::take(met);
+        *told += new.len();
         let line = |(seed, dialect): (usize, Dialect)| {
             format!(
                 "note: {}: solvers of SMT-LIB 2.5 (Z3 4.8.10, CVC4 1.6) and 2.6 read its string \

@@ -121,7 +121,7 @@ impl<'a> Keeping<'a> {
     }
 }
 
-impl Keeper<anyhow::Error> for Keeping<'_> {
+impl Keeper for Keeping<'_> {
     fn keep(
         &mut self,
         found: Found,

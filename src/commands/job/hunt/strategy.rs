@@ -6,7 +6,7 @@ use crate::defects::hunt::chains::Chains;
 use crate::defects::hunt::choices::StrategyName;
 use crate::defects::hunt::fresh::Fresh;
 use crate::defects::hunt::seeds::Seeds;
-use crate::defects::hunt::source::{Source, Storm, StormSettings, Themselves};
+use crate::defects::hunt::source::{FirstAssignment, Source, Storm, StormSettings, Themselves};
 use crate::defects::oracle::prover::InstalledProver;
 use msf_smt::generator::Layered;
 use msf_smt::smtlib::fragment::Fragment;
@@ -29,19 +29,18 @@ pub(super) fn source<'a>(
                 scripts: None,
                 seed: args.seed,
             };
-            let storm = Storm::new(seeds, settings);
-            Box::new(match models {
-                Some(models) => storm.with_first(models),
-                None => storm,
-            })
+            let mut storm = Storm::new(seeds, settings);
+            storm.first = models.map(|it| it as &dyn FirstAssignment);
+            Box::new(storm)
         }
         (StrategyName::Fuzzsmt, _) => {
             let fragment = readable_by(provers)?;
             let preset = args.fuzzsmt.preset();
-            let layered = Layered::new(preset, args.fuzzsmt.parameters, &fragment)?;
-            Box::new(Fresh::new(layered, preset.name, args.fuzzsmt.together.get(), args.seed))
+            let generator = Layered::new(preset, args.fuzzsmt.parameters, &fragment)?;
+            let together = args.fuzzsmt.together.get();
+            Box::new(Fresh { generator, name: preset.name, together, seed: args.seed })
         }
-        (_, None) => Box::new(Themselves::new(seeds)),
+        (_, None) => Box::new(Themselves(seeds)),
         (_, Some(way)) => Box::new(Chains::new(
             seeds,
             readable_by(provers)?,

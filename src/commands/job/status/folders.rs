@@ -1,9 +1,9 @@
 //! Which folders are runs and hunts.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::defects::hunt::outcome::names as hunts;
+use crate::defects::results::entries;
 use msf_support::storage::{RecordError, RunDirectory, version};
 
 /// How deep runs and hunts may lie below a folder: `EXPERIMENT/runs/ARM/DEFECT/001/hunt`.
@@ -31,12 +31,8 @@ fn search(folder: &Path, depth: u32, found: &mut Vec<PathBuf>) -> Result<(), Rec
     if depth == 0 {
         return Ok(());
     }
-    let mut inner = Vec::new();
-    for entry in fs::read_dir(folder).map_err(RecordError::read(folder))? {
-        let path = entry.map_err(RecordError::read(folder))?.path();
-        // Not where a link leads: it may be a folder above.
-        inner.extend((path.is_dir() && !path.is_symlink()).then_some(path));
-    }
-    inner.sort();
+    let mut inner = entries(folder).map_err(RecordError::read(folder))?;
+    // Not where a link leads: it may be a folder above.
+    inner.retain(|path| path.is_dir() && !path.is_symlink());
     inner.iter().try_for_each(|folder| search(folder, depth - 1, found))
 }

@@ -10,13 +10,10 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
     let path = folder.join(names::HUNT);
     let outcome: Outcome = read_json(&path)?.unwrap_or_default();
     let phase = Phase::of(folder, outcome.complete);
-    let (alike, findings): (Vec<_>, Vec<_>) =
-        outcome.defects.iter().partition(|defect| defect.like.is_some());
-    let home = |number: &str| folder.join(names::FINDINGS).join(number);
+    let alike = outcome.alike_findings();
     let scripts = outcome.defects.iter().filter_map(|defect| {
-        let small = home(&defect.number).join(names::REDUCED);
-        let script = if small.is_file() { small } else { home(&defect.number).join(names::SCRIPT) };
-        script.is_file().then_some(script)
+        let files = [names::REDUCED, names::SCRIPT].map(|name| defect.folder(folder).join(name));
+        files.into_iter().find(|it| it.is_file())
     });
     // What was worked since the numbers were last written is not among them yet.
     let pending = written(&path)
@@ -31,8 +28,8 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
             solvers: outcome.tally.answers.keys().cloned().collect(),
             scripts: outcome.tally.scripts,
             solver_seconds: outcome.tally.solver_seconds + outcome.tally.minimising_seconds,
-            findings: findings.len() as u64,
-            alike: alike.len() as u64,
+            findings: (outcome.defects.len() - alike) as u64,
+            alike: alike as u64,
         }),
         newest: newest(scripts),
     })

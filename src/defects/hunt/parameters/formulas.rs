@@ -4,10 +4,12 @@ use std::num::NonZeroUsize;
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::hunt::fresh::TOGETHER;
 use msf_smt::generator::layered::parameters::Parameters;
 use msf_smt::generator::{PRESETS, Preset};
 use msf_support::number::positive;
+
+/// How many small formulas are asked about in one process, unless the user says otherwise.
+const TOGETHER: NonZeroUsize = NonZeroUsize::new(40).expect("it is not zero");
 
 /// Parameters of FuzzSMT.
 #[derive(Clone, Debug, Serialize, Deserialize, clap::Args)]
@@ -29,7 +31,7 @@ pub(crate) struct FormulaParameters {
     #[arg(
         long,
         value_name = "N",
-        default_value_t = default_together(),
+        default_value_t = TOGETHER,
         value_parser = positive::<NonZeroUsize>
     )]
     pub together: NonZeroUsize,
@@ -38,15 +40,11 @@ pub(crate) struct FormulaParameters {
     pub parameters: Parameters,
 }
 
-fn default_together() -> NonZeroUsize {
-    NonZeroUsize::new(TOGETHER).unwrap_or(NonZeroUsize::MIN)
-}
-
 impl Default for FormulaParameters {
     fn default() -> Self {
         FormulaParameters {
             generator: PRESETS[0].name.to_owned(),
-            together: default_together(),
+            together: TOGETHER,
             parameters: Parameters::default(),
         }
     }
