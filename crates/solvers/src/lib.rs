@@ -3,6 +3,7 @@
 // It panics when standard error is gone; `say!` does not.
 #![warn(clippy::print_stderr)]
 
+pub mod compression; // zstd for stored records
 pub mod solver; // profiles, installation, processes, answers
 pub mod coverage; // counters of an instrumented run → line counts → reward
 pub mod trace; // a solver's trace log → similarity

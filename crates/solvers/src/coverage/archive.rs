@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
-
 use super::counts::{LineCounts, LineSlot};
 use super::error::CoverageError;
 
@@ -11,8 +9,7 @@ use super::error::CoverageError;
 ///
 /// It knows of a [`CoverageMap`](super::CoverageMap) only which file each slot belongs to, so that
 /// recorded counts can be scored again without the build.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "ArchiveRecord", into = "ArchiveRecord")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Archive {
     file_of_slot: Arc<[u32]>,
     /// By slot; 0 for a line that never ran.
@@ -100,48 +97,6 @@ impl Archive {
     }
 }
 
-/// How an archive is written in a checkpoint: without the lines that never ran.
-#[derive(Serialize, Deserialize)]
-struct ArchiveRecord {
-    /// Runs of slots of the same file: file, number of slots.
-    files: Vec<(u32, u32)>,
-    slots: Vec<u32>,
-    maxima: Vec<u64>,
-}
-
-impl From<Archive> for ArchiveRecord {
-    fn from(archive: Archive) -> Self {
-        let runs = archive.file_of_slot.chunk_by(|left, right| left == right);
-        let (slots, maxima) =
-            archive.iter().map(|(slot, maximum)| (slot.index() as u32, maximum)).unzip();
-        ArchiveRecord { files: runs.map(|run| (run[0], run.len() as u32)).collect(), slots, maxima }
-    }
-}
-
-impl TryFrom<ArchiveRecord> for Archive {
-    type Error = CoverageError;
-
-    fn try_from(record: ArchiveRecord) -> Result<Self, CoverageError> {
-        const SLOT_LIMIT: u64 = 1 << 28;
-        let total: u64 = record.files.iter().map(|&(_, slots)| u64::from(slots)).sum();
-        let sound = total <= SLOT_LIMIT
-            && record.files.iter().all(|&(file, _)| u64::from(file) < SLOT_LIMIT)
-            && record.slots.len() == record.maxima.len()
-            && record.slots.iter().all(|&slot| u64::from(slot) < total);
-        if !sound {
-            return Err(CoverageError::Damaged("archive"));
-        }
-        let slots = record
-            .files
-            .iter()
-            .flat_map(|&(file, slots)| std::iter::repeat_n(file, slots as usize));
-        let mut archive = Archive::new(slots.collect());
-        let lines = record.slots.into_iter().map(LineSlot::new).zip(record.maxima);
-        archive.merge(&lines.collect());
-        Ok(archive)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -160,11 +115,9 @@ mod tests {
     }
 
     #[test]
-    fn both_encodings_are_lossless() {
+    fn encoding_is_lossless() {
         let mut archive = Archive::new([0, 0, 1, 4].into());
         archive.merge(&counts(&[(0, 5), (3, u64::MAX)]));
-        let text = serde_json::to_string(&archive).expect("serialisable");
-        assert_eq!(serde_json::from_str::<Archive>(&text).expect("own text"), archive);
         let decoded = Archive::decode(&archive.encode(), [0, 0, 1, 4].into()).expect("own bytes");
         assert_eq!(decoded, archive);
         assert!(Archive::decode(&archive.encode(), [0].into()).is_err());
@@ -175,19 +128,5 @@ mod tests {
         let mut archive = Archive::new([0, 0, 1].into());
         archive.merge(&counts(&[(1, 2)]));
         assert_eq!(archive.iter().collect::<Vec<_>>(), [(LineSlot::new(1), 2)]);
-    }
-
-    #[test]
-    fn a_record_that_contradicts_itself_or_claims_too_much_is_refused() {
-        let cases = [
-            (r#"{"files": [[0, 2], [1, 1]], "slots": [2], "maxima": [5]}"#, true),
-            (r#"{"files": [[0, 2], [1, 1]], "slots": [3], "maxima": [5]}"#, false),
-            (r#"{"files": [[0, 2], [1, 1]], "slots": [1, 2], "maxima": [5]}"#, false),
-            (r#"{"files": [[268435456, 1]], "slots": [], "maxima": []}"#, false),
-            (r#"{"files": [[0, 268435457]], "slots": [], "maxima": []}"#, false),
-        ];
-        for (text, sound) in cases {
-            assert_eq!(serde_json::from_str::<Archive>(text).is_ok(), sound, "{text}");
-        }
     }
 }

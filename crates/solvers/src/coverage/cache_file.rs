@@ -18,26 +18,26 @@ pub(crate) const DAMAGED: CoverageError = CoverageError::Damaged("coverage map")
 /// What was loaded from `path`, or else what is built and saved there. A cache only saves time, so
 /// its faults are warnings.
 pub(super) fn or_build<T>(
-    loaded: Result<Option<T>, CoverageError>,
-    build: impl FnOnce() -> Result<T, CoverageError>,
-    save: fn(&T, &Path) -> Result<(), CoverageError>,
     path: &Path,
+    decode: impl FnOnce(&[u8]) -> Result<T, CoverageError>,
+    build: impl FnOnce() -> Result<T, CoverageError>,
+    encode: fn(&T) -> Vec<u8>,
 ) -> Result<T, CoverageError> {
-    match loaded {
+    match load(path).and_then(|plain| plain.as_deref().map(decode).transpose()) {
         Ok(Some(table)) => return Ok(table),
         Ok(None) => {}
         Err(error) => tracing::warn!(cache = %path.display(), %error, "the cached map is rebuilt"),
     }
 
     let table = build()?;
-    if let Err(error) = save(&table, path) {
+    if let Err(error) = save(&encode(&table), path) {
         tracing::warn!(cache = %path.display(), %error, "the map cannot be cached");
     }
     Ok(table)
 }
 
 /// Writes `plain`, replacing an older file in one step.
-pub(crate) fn save(plain: &[u8], path: &Path) -> Result<(), CoverageError> {
+fn save(plain: &[u8], path: &Path) -> Result<(), CoverageError> {
     let folder = path.parent().unwrap_or(Path::new("."));
     fs::create_dir_all(folder).map_err(CoverageError::io("create", folder))?;
     let write = || -> std::io::Result<()> {
@@ -53,7 +53,7 @@ pub(crate) fn save(plain: &[u8], path: &Path) -> Result<(), CoverageError> {
 }
 
 /// What [`save`] wrote; `None` if there is no such file.
-pub(crate) fn load(path: &Path) -> Result<Option<Vec<u8>>, CoverageError> {
+fn load(path: &Path) -> Result<Option<Vec<u8>>, CoverageError> {
     let file = match fs::File::open(path) {
         Ok(file) => file,
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
@@ -82,7 +82,7 @@ pub(crate) fn push_texts<'a>(bytes: &mut Vec<u8>, texts: impl Iterator<Item = &'
 pub(crate) struct Parts<'a>(pub(crate) &'a [u8]);
 
 impl<'a> Parts<'a> {
-    fn take(&mut self, length: usize) -> Result<&'a [u8], CoverageError> {
+    pub(crate) fn take(&mut self, length: usize) -> Result<&'a [u8], CoverageError> {
         let (taken, rest) = self.0.split_at_checked(length).ok_or(DAMAGED)?;
         self.0 = rest;
         Ok(taken)

@@ -1,8 +1,7 @@
 //! The line counts of one run: which lines ran, and how often.
 
-use std::io::Read;
-
 use super::error::CoverageError;
+use crate::compression::{compress, decompress};
 
 /// A line of a source file, as a dense index into a [`CoverageMap`](super::CoverageMap).
 #[derive(
@@ -29,13 +28,11 @@ pub struct LineCounts {
     counts: Vec<u64>,
 }
 
-/// The level at which zstd compresses records: its default, a good balance at these sizes.
-const COMPRESSION_LEVEL: i32 = 3;
 /// Most lines that an encoded record may claim: far above any solver's size.
 const LINE_LIMIT: u64 = 1 << 28;
 /// Most bytes that a record may be unpacked: a few of them may claim to be terabytes. The largest
 /// solver has some 10^6 lines, of at most 15 bytes each.
-const LARGEST: u64 = 1 << 28;
+pub(super) const LARGEST: u64 = 1 << 28;
 
 impl LineCounts {
     /// Number of lines that ran.
@@ -83,7 +80,7 @@ impl LineCounts {
     /// [`CoverageError::Damaged`] when the bytes are anything else.
     pub fn decode(bytes: &[u8]) -> Result<Self, CoverageError> {
         const DAMAGED: CoverageError = CoverageError::Damaged("line counts");
-        let plain = decompress(bytes).ok_or(DAMAGED)?;
+        let plain = decompress(bytes, LARGEST).ok_or(DAMAGED)?;
         let mut rest = plain.as_slice();
         let lines = take_varint(&mut rest).filter(|&lines| lines <= LINE_LIMIT).ok_or(DAMAGED)?;
         let mut counts = LineCounts::default();
@@ -154,18 +151,6 @@ pub(crate) fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
     None
 }
 
-/// Compresses a record. A vector cannot fail to be written to.
-pub(crate) fn compress(plain: &[u8]) -> Vec<u8> {
-    zstd::bulk::compress(plain, COMPRESSION_LEVEL).unwrap_or_default()
-}
-
-/// The inverse of [`compress`].
-pub(crate) fn decompress(bytes: &[u8]) -> Option<Vec<u8>> {
-    let mut plain = Vec::new();
-    zstd::Decoder::new(bytes).ok()?.take(LARGEST + 1).read_to_end(&mut plain).ok()?;
-    (plain.len() as u64 <= LARGEST).then_some(plain)
-}
-
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
@@ -193,7 +178,7 @@ mod tests {
     fn a_record_that_would_unpack_to_a_giant_is_refused() {
         let giant = compress(&vec![0; LARGEST as usize + 1]);
         assert!(giant.len() < 100_000);
-        assert!(decompress(&giant).is_none());
+        assert!(decompress(&giant, LARGEST).is_none());
     }
 
     #[test]

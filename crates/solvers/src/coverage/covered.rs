@@ -2,9 +2,10 @@
 //! without the build.
 
 use super::cache_file::Parts;
-use super::counts::{compress, decompress};
+use super::counts::LARGEST;
 use super::error::CoverageError;
 use super::totals::{CoverageTotals, Share};
+use crate::compression::{compress, decompress};
 
 /// Changes with the form of the encoding.
 const MAGIC: u64 = u64::from_le_bytes(*b"msfcov01");
@@ -115,7 +116,7 @@ impl Covered {
     /// # Errors
     /// [`CoverageError::Damaged`] when the bytes are anything else.
     pub fn decode(bytes: &[u8]) -> Result<Self, CoverageError> {
-        let plain = decompress(bytes).ok_or(DAMAGED)?;
+        let plain = decompress(bytes, LARGEST).ok_or(DAMAGED)?;
         let mut parts = Parts(&plain);
         if parts.number().map_err(|_| DAMAGED)? != MAGIC {
             return Err(DAMAGED);
@@ -131,8 +132,7 @@ impl Covered {
 /// One part of an encoded set: how many bits, and the bits, the unused ones of the last byte zero.
 fn bits(parts: &mut Parts<'_>) -> Result<Vec<bool>, CoverageError> {
     let count = parts.number().ok().and_then(|count| usize::try_from(count).ok()).ok_or(DAMAGED)?;
-    let (bytes, rest) = parts.0.split_at_checked(count.div_ceil(8)).ok_or(DAMAGED)?;
-    parts.0 = rest;
+    let bytes = parts.take(count.div_ceil(8)).map_err(|_| DAMAGED)?;
     let bit = |at: usize| bytes[at / 8] >> (at % 8) & 1 == 1;
     if (count..bytes.len() * 8).any(bit) {
         return Err(DAMAGED);
@@ -211,7 +211,8 @@ mod tests {
 
     #[test]
     fn a_bit_behind_the_last_branch_is_damage() {
-        let mut plain = decompress(&Covered::nothing(1, [0, 0, 3]).encode()).expect("own bytes");
+        let mut plain =
+            decompress(&Covered::nothing(1, [0, 0, 3]).encode(), LARGEST).expect("own bytes");
         for (last, sound) in [(0b100, true), (0b1000, false), (0b1000_0000, false)] {
             *plain.last_mut().expect("the byte of the branches") = last;
             assert_eq!(Covered::decode(&compress(&plain)).is_ok(), sound, "{last:#b}");

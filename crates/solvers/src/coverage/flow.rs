@@ -62,7 +62,7 @@ impl FlowMap {
     ) -> Result<Self, CoverageError> {
         let cache = cache_folder.join(format!("flow-{:016x}.map", map.fingerprint()));
         let build = || build::build(gcno_folder, map);
-        cache_file::or_build(cache::load(&cache, map), build, cache::save, &cache)
+        cache_file::or_build(&cache, |plain| cache::decode(plain, map), build, cache::encode)
     }
 
     /// Number of functions, copies in several units being one.

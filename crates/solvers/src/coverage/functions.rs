@@ -61,9 +61,7 @@ pub(super) fn notes_of(
     unit: &Unit,
     read: fn(&[u8], &Path) -> Result<Notes, CoverageError>,
 ) -> Result<Notes, CoverageError> {
-    let mut path = folder.join(&unit.path).into_os_string();
-    path.push(".gcno");
-    let path = Path::new(&path);
+    let path = &folder.join(format!("{}.gcno", unit.path));
     let bytes = fs::read(path).map_err(CoverageError::io("read", path))?;
     let notes = read(&bytes, path)?;
     if (Identity { stamp: notes.stamp, checksum: notes.checksum }) != unit.identity {

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::error::CoverageError;
-use super::words::{Malformed, Words, compiler_version, is_supported};
+use super::words::{Malformed, Words};
 
 const MAGIC: u32 = u32::from_be_bytes(*b"gcda");
 const TAG_FUNCTION: u32 = 0x0100_0000;
@@ -41,27 +41,14 @@ pub struct Data {
 /// compiler than GCC 12 to 15.
 pub fn read(bytes: &[u8], path: &Path) -> Result<Data, CoverageError> {
     let mut words = Words::new(bytes);
-    let corrupt = |error: Malformed| {
-        let path = path.to_path_buf();
-        CoverageError::Corrupt { path, kind: "gcda", reason: error.reason, offset: error.offset }
-    };
-    let magic = words.word().map_err(corrupt)?;
-    if magic != MAGIC {
-        return Err(corrupt(Malformed { reason: "the magic word is missing", offset: 0 }));
-    }
-    let version = words.word().map_err(corrupt)?;
-    if !is_supported(version) {
-        return Err(CoverageError::Version {
-            path: path.to_path_buf(),
-            version: compiler_version(version),
-        });
-    }
-    records(&mut words).map_err(corrupt)
+    // GCC does not write the unit's checksum into the notes, so only the stamp is of use.
+    let stamp = words.header("gcda", path)?.stamp;
+    let functions = records(&mut words).map_err(|error| error.in_file("gcda", path))?;
+
+    Ok(Data { stamp, functions })
 }
 
-fn records(words: &mut Words<'_>) -> Result<Data, Malformed> {
-    let stamp = words.word()?;
-    words.word()?; // the unit's checksum, which GCC does not write into the notes
+fn records(words: &mut Words<'_>) -> Result<Vec<FunctionData>, Malformed> {
     let mut functions: Vec<FunctionData> = Vec::new();
     let mut in_function = false;
     while !words.is_at_end() {
@@ -97,7 +84,8 @@ fn records(words: &mut Words<'_>) -> Result<Data, Malformed> {
         }
     }
     functions.retain(|function| !function.counters.is_empty());
-    Ok(Data { stamp, functions })
+
+    Ok(functions)
 }
 
 /// A data file with these contents, of one run. The compiler's own tools read it.

@@ -4,10 +4,10 @@
 use std::path::Path;
 
 use super::error::CoverageError;
-use super::words::{Malformed, Words, compiler_version, is_supported};
+use super::words::{Malformed, Words};
 
-/// The magic word of a notes file.
-const MAGIC: u32 = u32::from_be_bytes(*b"gcno");
+/// What the magic word of a notes file spells.
+pub(crate) const KIND: &str = "gcno";
 const TAG_FUNCTION: u32 = 0x0100_0000;
 const TAG_BLOCKS: u32 = 0x0141_0000;
 const TAG_ARCS: u32 = 0x0143_0000;
@@ -103,7 +103,7 @@ pub const IDENTITY_LENGTH: usize = 16;
 /// [`CoverageError::Corrupt`] for anything but a notes file, [`CoverageError::Version`] for another
 /// compiler than GCC 12 to 15.
 pub fn read_identity(bytes: &[u8], path: &Path) -> Result<Identity, CoverageError> {
-    identity(&mut Words::new(bytes), path)
+    Words::new(bytes).header(KIND, path)
 }
 
 /// Reads a whole notes file; `path` only serves messages. Never panics, whatever the bytes.
@@ -119,42 +119,16 @@ pub fn read_functions(bytes: &[u8], path: &Path) -> Result<Notes, CoverageError>
 
 fn read_as(bytes: &[u8], path: &Path, with_parts: bool) -> Result<Notes, CoverageError> {
     let mut words = Words::new(bytes);
-    let Identity { stamp, checksum } = identity(&mut words, path)?;
+    let Identity { stamp, checksum } = words.header(KIND, path)?;
     let mut reader = Reader {
         sources: Sources::default(),
         functions: Vec::new(),
         blocks_left: bytes.len(),
         with_parts,
     };
-    let working_folder = reader.records(&mut words).map_err(|error| corrupt(path, error))?;
+    let working_folder = reader.records(&mut words).map_err(|error| error.in_file(KIND, path))?;
     let functions = reader.functions;
     Ok(Notes { stamp, checksum, working_folder, sources: reader.sources.names, functions })
-}
-
-fn corrupt(path: &Path, error: Malformed) -> CoverageError {
-    CoverageError::Corrupt {
-        path: path.to_path_buf(),
-        kind: "gcno",
-        reason: error.reason,
-        offset: error.offset,
-    }
-}
-
-fn identity(words: &mut Words<'_>, path: &Path) -> Result<Identity, CoverageError> {
-    let magic = words.word().map_err(|error| corrupt(path, error))?;
-    if magic != MAGIC {
-        return Err(corrupt(path, Malformed { reason: "the magic word is missing", offset: 0 }));
-    }
-    let version = words.word().map_err(|error| corrupt(path, error))?;
-    if !is_supported(version) {
-        return Err(CoverageError::Version {
-            path: path.to_path_buf(),
-            version: compiler_version(version),
-        });
-    }
-    let stamp = words.word().map_err(|error| corrupt(path, error))?;
-    let checksum = words.word().map_err(|error| corrupt(path, error))?;
-    Ok(Identity { stamp, checksum })
 }
 
 /// The names of source files met so far.
@@ -316,6 +290,8 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    const MAGIC: u32 = u32::from_be_bytes(*b"gcno");
 
     fn words(values: &[u32]) -> Vec<u8> {
         values.iter().flat_map(|value| value.to_le_bytes()).collect()

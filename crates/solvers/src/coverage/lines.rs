@@ -14,13 +14,7 @@ use super::gcno::{Function, Location, Notes};
 use super::graph::{Form, Solved, Sum, solve};
 use super::paths::lexical;
 
-/// The counted functions of a unit. Source indices are those of [`Notes::sources`].
-#[derive(Debug, Default)]
-pub(crate) struct UnitLines {
-    pub(crate) functions: Vec<FunctionLines>,
-}
-
-/// What one function contributes to lines.
+/// What one function contributes to lines. Source indices are those of [`Notes::sources`].
 #[derive(Debug, Default)]
 pub(crate) struct FunctionLines {
     /// Its index in [`Notes::functions`].
@@ -64,7 +58,7 @@ pub(super) struct Blocks {
 }
 
 /// Compiles a unit.
-pub(crate) fn attribute(notes: &Notes) -> UnitLines {
+pub(crate) fn attribute(notes: &Notes) -> Vec<FunctionLines> {
     let functions = counted_functions(notes);
     let all = functions.iter().flat_map(|(_, entities)| entities);
     let ended: HashSet<Entity> =
@@ -88,7 +82,7 @@ pub(crate) fn attribute(notes: &Notes) -> UnitLines {
         }
         lines
     };
-    UnitLines { functions: functions.into_iter().map(compile).collect() }
+    functions.into_iter().map(compile).collect()
 }
 
 /// The functions that gcov counts, by their index in [`Notes::functions`], each with its lines.

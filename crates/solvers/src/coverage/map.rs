@@ -87,7 +87,12 @@ impl CoverageMap {
         let fingerprint = build::fingerprint(&notes, filter);
         let cache = cache_folder.join(format!("coverage-{fingerprint:016x}.map"));
         let build = || build::build(&notes, fingerprint, filter);
-        cache_file::or_build(cache::load(&cache, fingerprint), build, cache::save, &cache)
+        cache_file::or_build(
+            &cache,
+            |plain| cache::decode(plain, fingerprint),
+            build,
+            cache::encode,
+        )
     }
 
     /// How often each line ran.
@@ -142,26 +147,12 @@ impl CoverageMap {
         (&self.files[self.file_of_slot[slot.index()] as usize], self.line_of_slot[slot.index()])
     }
 
-    /// The slot of a line, by the file's name as [`CoverageMap::location`] gives it.
-    #[cfg(test)]
-    pub(crate) fn slot(&self, file: &str, line: u32) -> Option<LineSlot> {
-        self.slot_in(self.files.iter().position(|name| name == file)? as u32, line)
-    }
-
     /// The slot of a line, by the file's index.
     pub(crate) fn slot_in(&self, file: u32, line: u32) -> Option<LineSlot> {
         let first = self.file_of_slot.partition_point(|&other| other < file);
         let end = self.file_of_slot.partition_point(|&other| other <= file);
         let position = self.line_of_slot[first..end].binary_search(&line).ok()?;
         Some(LineSlot::new((first + position) as u32))
-    }
-
-    /// Index of the file of a slot, from 0 to `files() - 1`.
-    ///
-    /// # Panics
-    /// If the slot is not of this map.
-    pub fn file_index(&self, slot: LineSlot) -> u32 {
-        self.file_of_slot[slot.index()]
     }
 
     /// The file index of every slot, ascending: what an [`Archive`](super::Archive) needs to know
@@ -188,7 +179,7 @@ impl CoverageMap {
     }
 
     /// The names of source files, by index.
-    pub(crate) fn file_names(&self) -> &[String] {
+    pub fn file_names(&self) -> &[String] {
         &self.files
     }
 

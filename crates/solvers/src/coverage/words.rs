@@ -1,6 +1,10 @@
 //! The lexical layer that `.gcno` and `.gcda` files share: 32-bit words, strings, and the
 //! compiler's stamp.
 
+use std::path::Path;
+
+use super::error::CoverageError;
+use super::gcno::Identity;
 use crate::solver::gcc;
 
 /// Why a read failed: the file ended, or a string is not closed. Carries the offset in bytes.
@@ -8,6 +12,18 @@ use crate::solver::gcc;
 pub(crate) struct Malformed {
     pub(crate) reason: &'static str,
     pub(crate) offset: usize,
+}
+
+impl Malformed {
+    /// The error of a file of this kind: `gcno` or `gcda`.
+    pub(crate) fn in_file(self, kind: &'static str, path: &Path) -> CoverageError {
+        CoverageError::Corrupt {
+            path: path.to_path_buf(),
+            kind,
+            reason: self.reason,
+            offset: self.offset,
+        }
+    }
 }
 
 /// A cursor over the bytes of a file. Every read is checked.
@@ -32,15 +48,33 @@ impl<'a> Words<'a> {
 
     /// The next `length` bytes.
     pub(crate) fn take(&mut self, length: usize) -> Result<&'a [u8], Malformed> {
-        let end = self.at.checked_add(length).filter(|&end| end <= self.bytes.len());
-        match end {
-            Some(end) => {
-                let taken = &self.bytes[self.at..end];
-                self.at = end;
-                Ok(taken)
-            }
-            None => self.fail("the file ends too early"),
+        let Some(taken) = self.bytes[self.at..].get(..length) else {
+            return self.fail("the file ends too early");
+        };
+        self.at += length;
+
+        Ok(taken)
+    }
+
+    /// The first four words of a file. Its magic word spells its `kind`.
+    pub(crate) fn header(
+        &mut self,
+        kind: &'static str,
+        path: &Path,
+    ) -> Result<Identity, CoverageError> {
+        let mut word = || self.word().map_err(|error| error.in_file(kind, path));
+        if word()?.to_be_bytes() != kind.as_bytes() {
+            let error = Malformed { reason: "the magic word is missing", offset: 0 };
+            return Err(error.in_file(kind, path));
         }
+
+        let stamp = word()?;
+        if !is_supported(stamp) {
+            let version = compiler_version(stamp);
+            return Err(CoverageError::Version { path: path.to_path_buf(), version });
+        }
+
+        Ok(Identity { stamp: word()?, checksum: word()? })
     }
 
     /// The next `length` bytes as a cursor of their own: the body of a record.
@@ -82,13 +116,13 @@ fn version(stamp: u32) -> Option<(u32, u8)> {
 }
 
 /// The compiler's version, for messages.
-pub(crate) fn compiler_version(stamp: u32) -> String {
+fn compiler_version(stamp: u32) -> String {
     let unknown = || format!("(unknown version stamp {stamp:#010x})");
     version(stamp).map_or_else(unknown, |(major, minor)| format!("{major}.{minor}"))
 }
 
 /// Whether we read the files of the compiler with this stamp (any minor version, released or not).
-pub(crate) fn is_supported(stamp: u32) -> bool {
+fn is_supported(stamp: u32) -> bool {
     version(stamp).is_some_and(|(major, _)| gcc::MAJORS.contains(&major))
 }
 

@@ -60,7 +60,8 @@ pub fn read_trace_and_texts(
     max_lines: Option<u64>,
     texts: Option<&mut LineTexts>,
 ) -> io::Result<Trace> {
-    let mut collector = Collector::new(lines, max_lines.unwrap_or(u64::MAX), texts);
+    let mut collector =
+        Collector { lines, left: max_lines.unwrap_or(u64::MAX), texts, ..Collector::default() };
     let mut buffer = vec![0; CHUNK];
     let mut filled = 0;
     while !collector.is_full() {
@@ -103,6 +104,7 @@ impl LineTexts {
 }
 
 /// Interns hashes of lines in the order of their first occurrence.
+#[derive(Default)]
 struct Collector<'a> {
     lines: TraceLines,
     left: u64,
@@ -116,21 +118,7 @@ struct Collector<'a> {
     texts: Option<&'a mut LineTexts>,
 }
 
-impl<'a> Collector<'a> {
-    fn new(lines: TraceLines, left: u64, texts: Option<&'a mut LineTexts>) -> Self {
-        let (tokens, distinct, pending, normalised) = Default::default();
-        Collector {
-            lines,
-            left,
-            tokens,
-            distinct,
-            index: HashTable::new(),
-            pending,
-            normalised,
-            texts,
-        }
-    }
-
+impl Collector<'_> {
     fn is_full(&self) -> bool {
         self.left == 0 || self.distinct.len() >= DISTINCT_LIMIT
     }

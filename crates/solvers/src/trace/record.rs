@@ -1,16 +1,12 @@
 //! The compact encoding of a trace for the run directory.
 
-use std::io::Read;
-
 use super::Trace;
+use crate::compression::{compress, decompress};
 
 /// The bytes are not an encoded trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("damaged trace record")]
 pub struct TraceDamaged;
-
-/// The level at which zstd compresses records: its default.
-const COMPRESSION_LEVEL: i32 = 3;
 
 impl Trace {
     /// Encodes compactly: number of distinct lines and of lines (64 bits each), hashes in the order
@@ -34,7 +30,7 @@ impl Trace {
         plain.extend(self.len().to_le_bytes());
         plain.extend(hashes);
         plain.extend(tokens);
-        zstd::bulk::compress(&plain, COMPRESSION_LEVEL).unwrap_or_default()
+        compress(&plain)
     }
 
     /// Decodes what [`Trace::encode`] made.
@@ -58,20 +54,11 @@ impl Trace {
     }
 
     fn decode_at_most(bytes: &[u8], largest: u64) -> Result<Self, TraceDamaged> {
-        let mut plain = Vec::new();
-        let decoder = zstd::Decoder::new(bytes).map_err(|_| TraceDamaged)?;
-        decoder
-            .take(largest.saturating_add(1))
-            .read_to_end(&mut plain)
-            .map_err(|_| TraceDamaged)?;
-        if plain.len() as u64 > largest {
-            return Err(TraceDamaged);
-        }
+        let plain = decompress(bytes, largest).ok_or(TraceDamaged)?;
         let (distinct, rest) = take_length(&plain)?;
         let (lines, rest) = take_length(rest)?;
-        let split =
-            distinct.checked_mul(8).filter(|&split| split <= rest.len()).ok_or(TraceDamaged)?;
-        let (hashes, tokens) = rest.split_at(split);
+        let split = distinct.checked_mul(8).ok_or(TraceDamaged)?;
+        let (hashes, tokens) = rest.split_at_checked(split).ok_or(TraceDamaged)?;
         if Some(tokens.len()) != lines.checked_mul(4) {
             return Err(TraceDamaged);
         }
@@ -118,8 +105,7 @@ mod tests {
             let mut plain: Vec<u8> =
                 lengths.iter().chain(hashes).flat_map(|number| number.to_le_bytes()).collect();
             plain.extend(tokens.iter().flat_map(|token| token.to_le_bytes()));
-            Trace::decode(&zstd::bulk::compress(&plain, 1).expect("compressible"))
-                .map(|trace| trace.len())
+            Trace::decode(&compress(&plain)).map(|trace| trace.len())
         };
         assert_eq!(lines(&[9, 7], &[0, 1, 0]), Ok(3));
         assert_eq!(lines(&[9, 7], &[]), Err(TraceDamaged));
@@ -151,7 +137,7 @@ mod tests {
         #[test]
         fn garbage_is_refused_quietly(bytes in proptest::collection::vec(any::<u8>(), 0..100)) {
             drop(Trace::decode(&bytes));
-            drop(Trace::decode(&zstd::bulk::compress(&bytes, 1).expect("compressible")));
+            drop(Trace::decode(&compress(&bytes)));
         }
     }
 }

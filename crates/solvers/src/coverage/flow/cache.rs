@@ -1,10 +1,8 @@
 //! The file in which a compiled table of functions and branches waits for the next start. A new
 //! version of this program writes another magic word.
 
-use std::path::Path;
-
 use super::{ELSEWHERE, FlowMap};
-use crate::coverage::cache_file::{self, DAMAGED, Parts, push_array};
+use crate::coverage::cache_file::{DAMAGED, Parts, push_array};
 use crate::coverage::compiled::Compiled;
 use crate::coverage::error::CoverageError;
 use crate::coverage::map::CoverageMap;
@@ -12,8 +10,7 @@ use crate::coverage::map::CoverageMap;
 /// Changes with the form of the file, and with what the table means.
 const MAGIC: u64 = u64::from_le_bytes(*b"msfflw01");
 
-/// Writes the table, replacing an older file in one step.
-pub(super) fn save(flow: &FlowMap, path: &Path) -> Result<(), CoverageError> {
+pub(super) fn encode(flow: &FlowMap) -> Vec<u8> {
     let mut bytes = Vec::new();
     bytes.extend(MAGIC.to_le_bytes());
     bytes.extend(flow.fingerprint.to_le_bytes());
@@ -29,16 +26,11 @@ pub(super) fn save(flow: &FlowMap, path: &Path) -> Result<(), CoverageError> {
     ] {
         push_array(&mut bytes, array);
     }
-    cache_file::save(&bytes, path)
+    bytes
 }
 
-/// Reads the table of `map`; `None` if there is no such file. The content must be whole and belong
-/// to the map.
-pub(super) fn load(path: &Path, map: &CoverageMap) -> Result<Option<FlowMap>, CoverageError> {
-    cache_file::load(path)?.map(|plain| decode(&plain, map)).transpose()
-}
-
-fn decode(plain: &[u8], map: &CoverageMap) -> Result<FlowMap, CoverageError> {
+/// The content must be whole and belong to the map.
+pub(super) fn decode(plain: &[u8], map: &CoverageMap) -> Result<FlowMap, CoverageError> {
     let mut parts = Parts(plain);
     if parts.number()? != MAGIC || parts.number()? != map.fingerprint() {
         return Err(DAMAGED);
@@ -87,14 +79,15 @@ mod tests {
         let (folder, map) = two_units();
         let sound =
             FlowMap::load_or_build(folder.path(), folder.path(), &map).expect("sound notes");
-        let path = folder.path().join("a.map");
-        let survives = |change: fn(&mut FlowMap)| {
+        let changed = |change: fn(&mut FlowMap)| {
             let mut flow = sound.clone();
             change(&mut flow);
-            save(&flow, &path).expect("writable");
-            load(&path, &map).is_ok_and(|loaded| loaded == Some(flow))
+            flow
         };
-        let is_refused = |damage: fn(&mut FlowMap)| !survives(damage) && load(&path, &map).is_err();
+        let read_back = |flow: &FlowMap| decode(&encode(flow), &map).ok();
+        let survives =
+            |change: fn(&mut FlowMap)| read_back(&changed(change)) == Some(changed(change));
+        let is_refused = |damage: fn(&mut FlowMap)| read_back(&changed(damage)).is_none();
         assert!(survives(|_| {}));
         assert!(survives(|flow| flow.number_of_function[0] = ELSEWHERE));
         assert!(is_refused(|flow| flow.fingerprint += 1), "of another map");

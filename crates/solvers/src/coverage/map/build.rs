@@ -14,9 +14,10 @@ use walkdir::WalkDir;
 use super::{CoverageMap, FunctionIdentity, SourceFilter, Unit};
 use crate::coverage::compiled::{COUNTER_LIMIT, Compiled};
 use crate::coverage::error::CoverageError;
-use crate::coverage::gcno::{IDENTITY_LENGTH, Identity, Notes, read, read_identity};
+use crate::coverage::gcno::{IDENTITY_LENGTH, Identity, KIND, Notes, read, read_identity};
 use crate::coverage::lines::{FunctionLines, attribute};
 use crate::coverage::paths::{absolute, common_folder, is_system};
+use crate::coverage::words::Malformed;
 
 /// Changes whenever the meaning of a map changes, so that maps of older versions are not used.
 const MAP_VERSION: u32 = 1;
@@ -93,17 +94,7 @@ struct CompiledUnit {
 }
 
 /// The full names of the files met so far.
-#[derive(Default)]
-struct FullNames {
-    index: HashMap<String, u32>,
-}
-
-impl FullNames {
-    fn intern(&mut self, name: String) -> u32 {
-        let next = self.index.len() as u32;
-        *self.index.entry(name).or_insert(next)
-    }
-}
+type FullNames = HashMap<String, u32>;
 
 /// Reads and compiles all notes.
 pub(super) fn build(
@@ -133,19 +124,14 @@ fn unit(
         notes.sources.iter().map(|name| absolute(&notes.working_folder, name)).collect();
     let admitted: Vec<bool> =
         full.iter().map(|name| filter == SourceFilter::All || !is_system(name)).collect();
-    for mut lines in attribute(notes).functions {
+    for mut lines in attribute(notes) {
         let function = &notes.functions[lines.function as usize];
         lines.rows.retain(|row| admitted[row.source as usize]);
         lines.loops.retain(|in_line| admitted[in_line.source as usize]);
         let counters = function.counters();
         if counters >= COUNTER_LIMIT {
             let reason = "a function has more counters than a map can number";
-            return Err(CoverageError::Corrupt {
-                path: file.path.clone(),
-                kind: "gcno",
-                reason,
-                offset: 0,
-            });
+            return Err(Malformed { reason, offset: 0 }.in_file(KIND, &file.path));
         }
         if !lines.rows.is_empty() {
             let (line_checksum, graph_checksum) = (function.line_checksum, function.graph_checksum);
@@ -160,7 +146,10 @@ fn unit(
     let used: BTreeSet<u32> =
         functions.iter().flat_map(|(.., lines)| &lines.rows).map(|row| row.source).collect();
     let mut names = names.lock();
-    let number = |(source, name): (u32, String)| used.contains(&source).then(|| names.intern(name));
+    let number = |(source, name): (u32, String)| {
+        let next = names.len() as u32;
+        used.contains(&source).then(|| *names.entry(name).or_insert(next))
+    };
     let sources = (0..).zip(full).map(number).collect();
     Ok(CompiledUnit {
         identity: file.identity,
@@ -172,7 +161,7 @@ fn unit(
 
 /// Numbers files and lines in the order of their names and puts everything into flat arrays.
 fn assemble(units: Vec<CompiledUnit>, names: FullNames, fingerprint: u64) -> CoverageMap {
-    let sorted: BTreeMap<String, u32> = names.index.into_iter().collect();
+    let sorted: BTreeMap<String, u32> = names.into_iter().collect();
     let root = common_folder(sorted.keys().map(String::as_str).filter(|name| !is_system(name)));
     let mut rank = vec![0; sorted.len()];
     for (position, &name) in (0..).zip(sorted.values()) {

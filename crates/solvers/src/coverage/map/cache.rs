@@ -1,28 +1,15 @@
 //! The file in which a compiled map waits for the next start: the fingerprint and the arrays of the
 //! map. A new version of this program writes another magic word.
 
-use std::path::Path;
-
 use super::{CoverageMap, FunctionIdentity, Unit};
-use crate::coverage::cache_file::{self, DAMAGED, Parts, push_array, push_texts};
+use crate::coverage::cache_file::{DAMAGED, Parts, push_array, push_texts};
 use crate::coverage::compiled::Compiled;
 use crate::coverage::error::CoverageError;
 use crate::coverage::gcno::Identity;
 
 const MAGIC: u64 = u64::from_le_bytes(*b"msfmap02");
 
-/// Writes the map, replacing an older file in one step.
-pub(super) fn save(map: &CoverageMap, path: &Path) -> Result<(), CoverageError> {
-    cache_file::save(&encode(map), path)
-}
-
-/// Reads a map; `None` if there is no such file. The content must be whole and have this
-/// fingerprint.
-pub(super) fn load(path: &Path, fingerprint: u64) -> Result<Option<CoverageMap>, CoverageError> {
-    cache_file::load(path)?.map(|plain| decode(&plain, fingerprint)).transpose()
-}
-
-fn encode(map: &CoverageMap) -> Vec<u8> {
+pub(super) fn encode(map: &CoverageMap) -> Vec<u8> {
     let mut bytes = Vec::new();
     bytes.extend(MAGIC.to_le_bytes());
     bytes.extend(map.fingerprint.to_le_bytes());
@@ -57,7 +44,8 @@ fn encode(map: &CoverageMap) -> Vec<u8> {
     bytes
 }
 
-fn decode(plain: &[u8], fingerprint: u64) -> Result<CoverageMap, CoverageError> {
+/// The content must be whole and have this fingerprint.
+pub(super) fn decode(plain: &[u8], fingerprint: u64) -> Result<CoverageMap, CoverageError> {
     let mut parts = Parts(plain);
     if parts.number()? != MAGIC || parts.number()? != fingerprint {
         return Err(DAMAGED);
@@ -124,12 +112,11 @@ mod tests {
 
     #[test]
     fn a_saved_map_is_loaded_under_its_own_fingerprint_only() {
-        let (folder, map) = two_units();
-        let path = folder.path().join("a.map");
-        save(&map, &path).expect("writable");
-        let loaded = load(&path, map.fingerprint).expect("sound").expect("it is there");
+        let (_notes, map) = two_units();
+
+        let loaded = decode(&encode(&map), map.fingerprint).expect("sound");
         assert_eq!(format!("{loaded:?}"), format!("{map:?}"));
-        assert!(load(&path, map.fingerprint + 1).is_err());
+        assert!(decode(&encode(&map), map.fingerprint + 1).is_err());
     }
 
     #[test]

@@ -61,11 +61,11 @@ pub(crate) fn run(map: &CoverageMap, functions: &[u32], values: &[u64]) -> Count
 #[test]
 fn a_line_has_a_slot_and_the_slot_a_file() {
     let (_notes, map) = two_units();
-    for (file, line, slot, index) in [("a.c", 10, 0, 0), ("a.c", 12, 2, 0), ("b.c", 11, 4, 1)] {
+    for (file, line, slot, name) in [(0, 10, 0, "a.c"), (0, 12, 2, "a.c"), (1, 11, 4, "b.c")] {
         let slot = LineSlot::new(slot);
-        assert_eq!((map.slot(file, line), map.file_index(slot)), (Some(slot), index));
+        assert_eq!((map.slot_in(file, line), map.location(slot)), (Some(slot), (name, line)));
     }
-    assert_eq!((map.slot("a.c", 13), map.slot("c.c", 10)), (None, None));
+    assert_eq!((map.slot_in(0, 13), map.slot_in(2, 10)), (None, None));
 }
 
 #[test]
