@@ -80,30 +80,14 @@ mod tests {
     use crate::solver::answer::Answer;
     use msf_smt::smtlib::script::Script;
 
-    /// Panics at the fifth.
-    struct Faulty<'a> {
-        begun: &'a AtomicU32,
-    }
-
-    impl Evaluate for Faulty<'_> {
-        fn observe(
-            &self,
-            bred: &BredScript,
-            interrupt: &Interrupt,
-        ) -> Result<Observation, EvaluateError> {
-            assert_ne!(bred.id.0, 4, "a fault of ours");
-            self.begun.fetch_add(1, Ordering::Relaxed);
-            Fake { vanished: None }.observe(bred, interrupt)
-        }
-
-        fn limit(&self) -> Duration {
-            Duration::from_secs(5)
-        }
-    }
-
-    /// Evaluates in no time; script `vanished`, if any, finds no solver.
+    /// Evaluates in no time.
+    #[derive(Default)]
     struct Fake {
+        /// The script that finds no solver.
         vanished: Option<u32>,
+        /// The script at which it panics.
+        faulty: Option<u32>,
+        begun: AtomicU32,
     }
 
     impl Evaluate for Fake {
@@ -112,6 +96,8 @@ mod tests {
             bred: &BredScript,
             interrupt: &Interrupt,
         ) -> Result<Observation, EvaluateError> {
+            assert_ne!(Some(bred.id.0), self.faulty, "a fault of ours");
+            self.begun.fetch_add(1, Ordering::Relaxed);
             if interrupt.is_set() || Some(bred.id.0) == self.vanished {
                 return Err(EvaluateError::Interrupted);
             }
@@ -150,7 +136,7 @@ mod tests {
 
     #[test]
     fn any_number_of_threads_gives_the_same_scores() {
-        let fake = Fake { vanished: None };
+        let fake = Fake::default();
         let (one, first) = run(&fake, 1, &Interrupt::new());
         let (three, second) = run(&fake, 3, &Interrupt::new());
         assert!(first.is_ok() && second.is_ok());
@@ -160,7 +146,8 @@ mod tests {
 
     #[test]
     fn an_error_stops_the_batch_and_keeps_what_is_finished() {
-        let (scores, result) = run(&Fake { vanished: Some(4) }, 1, &Interrupt::new());
+        let (scores, result) =
+            run(&Fake { vanished: Some(4), ..Fake::default() }, 1, &Interrupt::new());
         assert!(matches!(result, Err(EvaluateError::Interrupted)));
         assert_eq!(scores.len(), 4);
     }
@@ -169,20 +156,20 @@ mod tests {
     fn an_interrupt_begins_nothing() {
         let interrupt = Interrupt::new();
         interrupt.set();
-        assert!(run(&Fake { vanished: None }, 2, &interrupt).0.is_empty());
+        assert!(run(&Fake::default(), 2, &interrupt).0.is_empty());
     }
 
     #[test]
     fn a_panic_stops_the_batch_and_goes_on_in_the_caller() {
         let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().expect("threads");
-        let begun = AtomicU32::new(0);
-        let faulty = Faulty { begun: &begun };
+        let faulty = Fake { faulty: Some(4), ..Fake::default() };
         let evaluate = |deliver: &mut dyn FnMut(Evaluated)| {
             let all = || evaluate_batch(&faulty, &scripts(20), &pool, &Interrupt::new(), deliver);
             assert!(catch_unwind(AssertUnwindSafe(all)).is_err());
         };
         evaluate(&mut |_| {});
-        assert_eq!(begun.swap(0, Ordering::Relaxed), 4, "the fifth panics, and no other is begun");
+        let begun = faulty.begun.load(Ordering::Relaxed);
+        assert_eq!(begun, 4, "the fifth panics, and no other is begun");
         evaluate(&mut |_| panic!("delivery fails"));
     }
 }

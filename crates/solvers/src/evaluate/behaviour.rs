@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::coverage::Rarity;
+use crate::trace::share;
 
 /// About what reading a script costs. It is added to both sides, so that the ratio of two trivial
 /// runs says nothing.
@@ -78,10 +79,7 @@ impl Behaviour {
 fn similarity<T: Ord>(one: &[T], other: &[T]) -> f64 {
     let (short, long) = if one.len() < other.len() { (one, other) } else { (other, one) };
     let shared = short.iter().filter(|it| long.binary_search(it).is_ok()).count();
-    match one.len() + other.len() {
-        0 => 1.0,
-        all => 2.0 * shared as f64 / all as f64,
-    }
+    share(shared as u64, (one.len() as u64, other.len() as u64))
 }
 
 /// The coverage score of each: a feature is worth 1, which all who have it share.

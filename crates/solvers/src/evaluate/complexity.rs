@@ -239,11 +239,6 @@ mod tests {
         terms.intern(Parts::plain(head, Sort::INT, arguments))
     }
 
-    fn bind(terms: &mut Terms, head: Head, name: &str, arguments: &[TermId]) -> TermId {
-        let binders = [(Symbol::new(name), Sort::INT)];
-        terms.intern(Parts { head, sort: Sort::INT, arguments, words: &[], binders: &binders })
-    }
-
     fn variable(terms: &mut Terms, name: &str) -> TermId {
         terms.constant(Symbol::new(name), Sort::INT)
     }
@@ -253,77 +248,56 @@ mod tests {
         complexity(&Script { commands, terms: terms.clone() })
     }
 
-    /// The two assertions of the paper's Fig. 1(c).
-    fn figure_1_c(terms: &mut Terms) -> [TermId; 2] {
-        let [text, var0, var2, var3] =
-            ["text", "var0", "var2", "var3"].map(|name| variable(terms, name));
-        let nine = terms.numeral(9);
-        let to_int = apply(terms, "str.to.int", &[text]);
-        let less = apply(terms, "<", &[to_int, nine]);
-        let index = apply(terms, "str.indexof", &[text, var2, var3]);
-        let to_int = apply(terms, "str.to.int", &[var0]);
-        [less, apply(terms, ">", &[index, to_int])]
+    /// The complexity of these assertions, which may use the names that are declared here.
+    fn cost(assertions: &str) -> u64 {
+        let declarations = "(declare-datatypes ((List 0)) (((nil) (cons (head Int) (tail List))))) \
+                            (declare-const l List) (declare-const n Int) (declare-const s String) \
+                            (declare-const b Bool) (declare-fun f (Int) Int) \
+                            (declare-fun p (Int) Bool)";
+
+        complexity(&Script::read(&format!("{declarations} {assertions}")))
     }
 
+    /// The two assertions of the paper's Fig. 1(c).
     #[test]
     fn the_papers_worked_examples_cost_what_the_paper_says() {
-        let mut terms = Terms::new();
-        let [first, second] = figure_1_c(&mut terms);
-        assert_eq!(of(&terms, &[first]), 5);
-        assert_eq!(of(&terms, &[second]), 11);
-        assert_eq!(of(&terms, &[first, second]), 16);
+        let first = "(assert (< (str.to_int s) 9))";
+        let second = "(assert (> (str.indexof s s n) (str.to_int s)))";
+
+        assert_eq!(cost(first), 5);
+        assert_eq!(cost(second), 11);
+        assert_eq!(cost(&format!("{first} {second}")), 16);
     }
 
     #[test]
     fn a_bare_leaf_costs_one_and_no_assertion_nothing() {
-        let mut terms = Terms::new();
-        let leaf = variable(&mut terms, "p");
-        assert_eq!(of(&terms, &[leaf]), 1);
-        assert_eq!(of(&terms, &[]), 0);
+        assert_eq!(cost("(assert b)"), 1);
+        assert_eq!(cost(""), 0);
     }
 
     #[test]
     fn a_let_costs_what_its_expansion_costs() {
-        let mut terms = Terms::new();
-        let (free, bound) = (variable(&mut terms, "v"), terms.bound(Symbol::new("x"), Sort::INT));
-        let value = apply(&mut terms, "f", &[free]);
-        let expanded = apply(&mut terms, "g", &[value, value]);
-        let body = apply(&mut terms, "g", &[bound, bound]);
-        let with_let = bind(&mut terms, Head::Let, "x", &[value, body]);
-        assert_eq!(of(&terms, &[with_let]), of(&terms, &[expanded]));
+        assert_eq!(cost("(assert (let ((x (f n))) (< x x)))"), cost("(assert (< (f n) (f n)))"));
     }
 
     #[test]
     fn an_inner_let_shadows_only_inside() {
-        let mut terms = Terms::new();
-        let (free, bound) = (variable(&mut terms, "v"), terms.bound(Symbol::new("x"), Sort::INT));
-        let (small, large) =
-            (apply(&mut terms, "f", &[free]), apply(&mut terms, "g", &[free, free, free]));
-        // (let ((x (f v))) (h x (let ((x (g v v v))) (f x)) x)) = (h (f v) (f (g v v v)) (f v))
-        let inner_body = apply(&mut terms, "f", &[bound]);
-        let inner = bind(&mut terms, Head::Let, "x", &[large, inner_body]);
-        let body = apply(&mut terms, "h", &[bound, inner, inner_body]);
-        let outer = bind(&mut terms, Head::Let, "x", &[small, body]);
-        let (f_large, f_small) =
-            (apply(&mut terms, "f", &[large]), apply(&mut terms, "f", &[small]));
-        let expanded = apply(&mut terms, "h", &[small, f_large, f_small]);
-        assert_eq!(of(&terms, &[outer]), of(&terms, &[expanded]));
+        assert_eq!(
+            cost("(assert (let ((x (f n))) (distinct x (let ((x (+ n n n))) (f x)) (f x))))"),
+            cost("(assert (distinct (f n) (f (+ n n n)) (f (f n))))")
+        );
     }
 
     #[test]
     fn a_quantified_variable_is_a_leaf_even_under_a_let_of_its_name() {
-        let mut terms = Terms::new();
-        let (free, bound) = (variable(&mut terms, "v"), terms.bound(Symbol::new("x"), Sort::INT));
-        let body = apply(&mut terms, "f", &[bound]);
-        let quantified = bind(&mut terms, Head::Forall, "x", &[body]);
+        let quantified = "(forall ((x Int)) (p x))";
         // A quantifier is an application of one argument: 1 + 1·1 + 2·1.
-        assert_eq!(of(&terms, &[quantified]), 4);
-        let value = apply(&mut terms, "g", &[free, free]);
-        let conjunction = apply(&mut terms, "and", &[body, quantified]);
-        let under = bind(&mut terms, Head::Let, "x", &[value, conjunction]);
-        // 1 for the root, 1·2 for its arguments, 2·2 and 3·1 below: (f (g v v)) costs 2 + 3·2, the
+        assert_eq!(cost(&format!("(assert {quantified})")), 4);
+
+        let under = format!("(assert (let ((x (+ n n))) (and (p x) {quantified})))");
+        // 1 for the root, 1·2 for its arguments, 2·2 and 3·1 below: (p (+ n n)) costs 2 + 3·2, the
         // forall 2 + 3.
-        assert_eq!(of(&terms, &[under]), 1 + 2 + (2 + 6) + (2 + 3));
+        assert_eq!(cost(&under), 1 + 2 + (2 + 6) + (2 + 3));
     }
 
     #[test]
@@ -348,11 +322,6 @@ mod tests {
 
     #[test]
     fn annotations_and_names_cost_nothing_and_a_name_ends_with_its_scope() {
-        let cost = |assertions: &str| {
-            let list = "(declare-datatypes ((List 0)) (((nil) (cons (head Int) (tail List)))))";
-            let text = format!("{list} (declare-const l List) (declare-const n Int) {assertions}");
-            complexity(&Script::read(&text))
-        };
         for (written, plain) in [
             ("(assert (not (! (> n 0) :named positive)))", "(assert (not (> n 0)))"),
             (

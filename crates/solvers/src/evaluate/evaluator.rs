@@ -228,7 +228,7 @@ impl Evaluator {
         interrupt: &Interrupt,
     ) -> Result<(Timed, f64), EvaluateError> {
         match undecided_operator(script, &self.target) {
-            Some(operator) => Ok((refused(Answer::Unsupported(operator.to_owned())), 0.0)),
+            Some(operator) => Ok((Timed::new(Answer::Unsupported(operator.to_owned()), 0.0), 0.0)),
             None => median(self.timings, || time(script, &self.target, limit, interrupt)),
         }
     }
@@ -280,7 +280,7 @@ pub fn time(
 ) -> Result<Timed, EvaluateError> {
     let text = match text_for(script, solver) {
         Ok(text) => text,
-        Err(answer) => return Ok(refused(answer)),
+        Err(answer) => return Ok(Timed::new(answer, 0.0)),
     };
     let (answer, run) = solver.solve(&text, &Limits::cpu(limit.as_secs_f64()), interrupt)?;
     if answer == Answer::Interrupted {
@@ -313,11 +313,6 @@ fn median<E>(count: u32, mut run: impl FnMut() -> Result<Timed, E>) -> Result<(T
         is_slow(one).cmp(&is_slow(other)).then(one.cpu_seconds.total_cmp(&other.cpu_seconds))
     });
     Ok((timed.swap_remove(middle), seconds))
-}
-
-/// A run that did not take place, because its answer is known.
-fn refused(answer: Answer) -> Timed {
-    Timed::new(answer, 0.0)
 }
 
 #[cfg(test)]

@@ -96,7 +96,7 @@ pub struct Counted {
     pub cpu_seconds: f64,
 }
 
-/// What one run of the instrumented target came to.
+/// What one observed run came to.
 #[derive(Clone, Debug)]
 pub struct Answered {
     /// Its answer; [`Answer::Unsupported`] if its dialect cannot spell the script, which it was
@@ -104,16 +104,9 @@ pub struct Answered {
     pub answer: Answer,
     /// The counters; `None` if it wrote no data files.
     pub counters: Option<Counters>,
+    trace: Option<Trace>,
     /// CPU seconds of the run.
     pub cpu_seconds: f64,
-}
-
-/// What one run showed.
-struct Watched {
-    answer: Answer,
-    counters: Option<Counters>,
-    trace: Option<Trace>,
-    cpu_seconds: f64,
 }
 
 impl Observe {
@@ -166,7 +159,7 @@ impl Observe {
         texts: Option<&mut LineTexts>,
         interrupt: &Interrupt,
     ) -> Result<Option<Trace>, EvaluateError> {
-        let Watched { answer, trace, .. } =
+        let Answered { answer, trace, .. } =
             self.watch(script, plain, None, self.trace, texts, interrupt)?;
         check_trace(plain, &answer)?;
         Ok(trace)
@@ -183,7 +176,7 @@ impl Observe {
         let limit = if soft_limit.is_some() { self.limit } else { self.limit / NAMES_SHARE };
         let (short, mut texts) =
             (Observe { instrumented: None, limit, soft_limit, ..*self }, LineTexts::default());
-        let Watched { trace, cpu_seconds, .. } =
+        let Answered { trace, cpu_seconds, .. } =
             short.watch(script, plain, None, Some(TraceLines::Ids), Some(&mut texts), interrupt)?;
         Ok(Observed {
             coverage: None,
@@ -221,10 +214,8 @@ impl Observe {
         interrupt: &Interrupt,
     ) -> Result<Option<Answered>, EvaluateError> {
         let Some(instrumented) = &self.instrumented else { return Ok(None) };
-        let watched =
-            self.watch(script, &instrumented.solver, Some(instrumented), None, None, interrupt)?;
-        let Watched { answer, counters, cpu_seconds, trace: _ } = watched;
-        Ok(Some(Answered { answer, counters, cpu_seconds }))
+        self.watch(script, &instrumented.solver, Some(instrumented), None, None, interrupt)
+            .map(Some)
     }
 
     /// One observed run.
@@ -236,11 +227,11 @@ impl Observe {
         trace: Option<TraceLines>,
         texts: Option<&mut LineTexts>,
         interrupt: &Interrupt,
-    ) -> Result<Watched, EvaluateError> {
+    ) -> Result<Answered, EvaluateError> {
         let text = match text_for(script, solver) {
             Ok(text) => text,
             Err(answer) => {
-                return Ok(Watched { answer, counters: None, trace: None, cpu_seconds: 0.0 });
+                return Ok(Answered { answer, counters: None, trace: None, cpu_seconds: 0.0 });
             }
         };
         let mut options = RunOptions { soft_limit: self.soft_limit, ..RunOptions::default() };
@@ -275,7 +266,7 @@ impl Observe {
             check_trace(solver, &answer)?;
         }
         let counters = counting.map(|counting| counting.counters(&run)).transpose()?.flatten();
-        Ok(Watched { answer, counters, trace, cpu_seconds: run.cpu_seconds })
+        Ok(Answered { answer, counters, trace, cpu_seconds: run.cpu_seconds })
     }
 }
 

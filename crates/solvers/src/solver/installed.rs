@@ -72,30 +72,12 @@ pub struct RunOptions {
 impl RunOptions {
     /// The same for a second run; none if the first uses up descriptors.
     fn again(&self) -> Option<Self> {
-        // All by name, so that a new one is not forgotten.
-        let Self {
-            seed,
-            check_model,
-            model,
-            incremental,
-            soft_limit,
-            trace,
-            inherited,
-            environment,
-            data_folder,
-            graceful,
-        } = self;
-        (trace.is_none() && inherited.is_empty()).then(|| RunOptions {
-            seed: *seed,
-            check_model: *check_model,
-            model: *model,
-            incremental: *incremental,
-            soft_limit: *soft_limit,
+        (self.trace.is_none() && self.inherited.is_empty()).then(|| RunOptions {
             trace: None,
             inherited: Vec::new(),
-            environment: environment.clone(),
-            data_folder: data_folder.clone(),
-            graceful: *graceful,
+            environment: self.environment.clone(),
+            data_folder: self.data_folder.clone(),
+            ..*self
         })
     }
 }
@@ -212,34 +194,27 @@ impl Solver {
             data_folder,
             graceful,
         } = options;
-        let Profile {
-            arguments,
-            seed: seeding,
-            check_model: checking,
-            soft_limit: limiting,
-            trace: tracing,
-            ..
-        } = &self.profile;
+        let profile = &self.profile;
 
-        let mut command = Command::new(&self.executable).args(arguments);
+        let mut command = Command::new(&self.executable).args(&profile.arguments);
         if let Some(seed) = seed.or_else(|| self.spec.seed()) {
-            command = command.args(filled(seeding, "{seed}", &seed.to_string()));
+            command = command.args(filled(&profile.seed, "{seed}", &seed.to_string()));
         }
         if check_model {
-            command = command.args(checking);
+            command = command.args(&profile.check_model);
         }
         if model {
-            command = command.args(&self.profile.model.arguments);
+            command = command.args(&profile.model.arguments);
         }
         if incremental {
-            command = command.args(&self.profile.incremental);
+            command = command.args(&profile.incremental);
         }
         if let Some(limit) = soft_limit {
-            command = command.args(filled(limiting, "{limit}", &limit.to_string()));
+            command = command.args(filled(&profile.soft_limit, "{limit}", &limit.to_string()));
         }
         if let Some(trace) = trace {
             command = command
-                .args(filled(tracing, "{fd}", &TRACE_DESCRIPTOR.to_string()))
+                .args(filled(&profile.trace, "{fd}", &TRACE_DESCRIPTOR.to_string()))
                 .inherit(TRACE_DESCRIPTOR, trace);
         }
         command = command.args(self.spec.arguments()).arg(script_file);
@@ -254,7 +229,7 @@ impl Solver {
             command = command.env("GCOV_PREFIX", folder);
         }
         command.environment.extend(environment);
-        command.confine(self.profile.writable.iter().cloned().chain(data_folder))
+        command.confine(profile.writable.iter().cloned().chain(data_folder))
     }
 
     /// Solves the script `text`, which is in this solver's dialect.
@@ -352,9 +327,7 @@ impl Solver {
             run,
         ))
     }
-}
 
-impl Solver {
     /// The script with the solver's tactic and epilogue.
     pub(super) fn as_asked(&self, text: &str) -> String {
         with_epilogue(&tactic::asked(text, self.spec.tactic()), &self.profile.epilogue)

@@ -116,9 +116,6 @@ pub struct Run {
     /// The largest resident memory that was seen, in bytes; 0 if the process ended before it was
     /// looked at.
     pub peak_memory_bytes: u64,
-    /// Involuntary context switches: many mean that the run was measured on an oversubscribed
-    /// machine.
-    pub preemptions: u64,
 }
 
 impl Run {
@@ -134,7 +131,6 @@ impl Run {
             cpu_seconds: 0.0,
             wall_seconds: 0.0,
             peak_memory_bytes: 0,
-            preemptions: 0,
         }
     }
 

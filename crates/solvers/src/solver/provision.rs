@@ -80,12 +80,14 @@ pub struct Setup<'a> {
     pub jobs: usize,
 }
 
-impl std::fmt::Debug for Setup<'_> {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Setup")
-            .field("cache", self.cache)
-            .field("jobs", &self.jobs)
-            .finish_non_exhaustive()
+impl Setup<'_> {
+    /// Reports a new stage.
+    fn tell(&self, stage: &str) {
+        (self.progress)(Step::Stage(stage));
+    }
+
+    fn lacks(&self, spec: &SolverSpec) -> bool {
+        matches!(find(spec, self.profiles, self.cache), Err(ProvisionError::NotInstalled { .. }))
     }
 }
 
@@ -125,20 +127,20 @@ impl Cache {
     /// Makes the folder `name` in the cache, and its parents.
     fn make(&self, name: &str) -> Result<PathBuf, ProvisionError> {
         let folder = self.folder.join(name);
-        fs::create_dir_all(&folder).map_err(|source| ProvisionError::files(&folder, source))?;
+        fs::create_dir_all(&folder).map_err(ProvisionError::files(&folder))?;
         Ok(folder)
     }
 
     /// A folder for unfinished work, in the cache, so that a rename can move it into place.
     fn temporary(&self) -> Result<tempfile::TempDir, ProvisionError> {
         let parent = self.make("unfinished")?;
-        tempfile::tempdir_in(&parent).map_err(|source| ProvisionError::files(&parent, source))
+        tempfile::tempdir_in(&parent).map_err(ProvisionError::files(&parent))
     }
 
     /// Locks the item `name` against other setups, waiting for them; unlocked when dropped.
     fn lock(&self, name: &str, setup: &Setup<'_>) -> Result<File, ProvisionError> {
         let path = self.make("locks")?.join(format!("{name}.lock"));
-        let lock = File::create(&path).map_err(|source| ProvisionError::files(&path, source))?;
+        let lock = File::create(&path).map_err(ProvisionError::files(&path))?;
         let mut said = false;
         loop {
             match lock.try_lock() {
@@ -148,15 +150,13 @@ impl Cache {
                 }
                 Err(fs::TryLockError::WouldBlock) => {
                     if !said {
-                        (setup.progress)(Step::Stage(
-                            "waiting for another setup of the same solver",
-                        ));
+                        setup.tell("waiting for another setup of the same solver");
                         said = true;
                     }
                     std::thread::sleep(LOCK_POLL);
                 }
                 Err(fs::TryLockError::Error(source)) => {
-                    return Err(ProvisionError::files(&path, source));
+                    return Err(ProvisionError::files(&path)(source));
                 }
             }
         }
@@ -239,16 +239,14 @@ pub fn find_working(
 pub fn check_requirements(specs: &[SolverSpec], setup: &Setup<'_>) -> Result<(), ProvisionError> {
     let (mut names, mut required) = (Vec::new(), Vec::new());
     for spec in specs {
-        let is_missing = matches!(
-            find(spec, setup.profiles, setup.cache),
-            Err(ProvisionError::NotInstalled { .. })
-        );
-        if is_missing && let Ok((profile, _)) = setup.profiles.get(spec) {
+        if setup.lacks(spec)
+            && let Ok((profile, _)) = setup.profiles.get(spec)
+        {
             names.push(spec.to_string());
-            required.extend(Requirement::of(&profile.source));
+            required.extend_from_slice(Requirement::of(&profile.source));
         }
     }
-    requirements::check(required, &format!("set up {}", names.join(", ")), setup.interrupt)
+    requirements::check(&required, &format!("set up {}", names.join(", ")), setup.interrupt)
 }
 
 /// Gets `spec`: finds it, or downloads or builds it, and checks that it works.
@@ -262,31 +260,24 @@ pub fn provide(spec: &SolverSpec, setup: &Setup<'_>) -> Result<Solver, Provision
     }
     check_requirements(std::slice::from_ref(spec), setup)?;
     let (profile, version) = setup.profiles.get(spec)?;
-    let current = match &profile.source {
+    match &profile.source {
         // Cheap when nothing is left to do, and relinks when the extra objects have changed.
         Source::Instrumented { package, release } => {
             instrumented::provide(setup, package, &fill(release, &version), &profile)?;
-            find(spec, setup.profiles, setup.cache)
         }
         Source::Crate { recipe } if version.as_str() == recipe.version() => {
             recipe::provide(setup, *recipe, &profile)?;
-            find(spec, setup.profiles, setup.cache)
         }
-        _ => find(spec, setup.profiles, setup.cache),
-    };
-    let solver = match (current, &profile.source) {
-        (Err(ProvisionError::NotInstalled { .. }), Source::Pypi { package, release, launcher }) => {
+        Source::Pypi { package, release, launcher } if setup.lacks(spec) => {
             pypi::provide(setup, package, &fill(release, &version), *launcher, &profile)?;
-            find(spec, setup.profiles, setup.cache)?
         }
-        (Err(ProvisionError::NotInstalled { .. }), Source::Debian { packages, .. }) => {
+        Source::Debian { packages, .. } if setup.lacks(spec) => {
             debian::provide(setup, packages, &version, &profile)?;
-            find(spec, setup.profiles, setup.cache)?
         }
-        (current, _) => current?,
-    };
-    self_test(&solver, setup.interrupt)?;
-    Ok(solver)
+        _ => {}
+    }
+
+    find_working(spec, setup.profiles, setup.cache, setup.interrupt)
 }
 
 /// The release of a package for `version`: the template filled in. A version of more parts than the

@@ -95,7 +95,6 @@ pub(super) struct Usage {
     pub(super) exit: Exit,
     pub(super) cpu_seconds: f64,
     pub(super) peak_memory_bytes: u64,
-    pub(super) preemptions: u64,
     peak_address_space: u64,
     /// Whether the kernel killed somebody in our control group for lack of memory meanwhile.
     kernel_killed: bool,
@@ -315,7 +314,6 @@ impl Group {
             exit,
             cpu_seconds: used.as_secs_f64(),
             peak_memory_bytes: std::mem::take(&mut self.peak_resident),
-            preemptions: 0,
             peak_address_space: std::mem::take(&mut self.peak_address_space),
             kernel_killed: false,
         }
@@ -357,7 +355,6 @@ impl Group {
             exit,
             cpu_seconds: self.cpu_seconds(total.cpu.as_secs_f64()),
             peak_memory_bytes: self.peak_memory(total.peak_memory_bytes),
-            preemptions: total.preemptions,
             peak_address_space: self.peak_address_space,
             kernel_killed: matches!(exit, Exit::Signal(libc::SIGKILL) | KILLED_IN_SHELL)
                 && self.oom_kills.is_some()
@@ -390,7 +387,6 @@ fn own_peak_memory() -> u64 {
 struct Reaped {
     cpu: Duration,
     peak_memory_bytes: u64,
-    preemptions: u64,
 }
 
 impl Reaped {
@@ -398,7 +394,6 @@ impl Reaped {
         Reaped {
             cpu: self.cpu + other.cpu,
             peak_memory_bytes: self.peak_memory_bytes.max(other.peak_memory_bytes),
-            preemptions: self.preemptions + other.preemptions,
         }
     }
 }
@@ -428,7 +423,6 @@ fn wait4(pid: i32) -> io::Result<(i32, Reaped)> {
         cpu: duration(usage.ru_utime) + duration(usage.ru_stime),
         // Counted in kilobytes.
         peak_memory_bytes: usage.ru_maxrss.unsigned_abs() * 1024,
-        preemptions: usage.ru_nivcsw.unsigned_abs(),
     };
     Ok((status, reaped))
 }

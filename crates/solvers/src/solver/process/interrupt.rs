@@ -3,7 +3,7 @@
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::thread::Thread;
+use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
 use signal_hook::consts::{SIGHUP, SIGINT, SIGTERM, SIGUSR1};
@@ -131,21 +131,20 @@ impl Interrupt {
         if self.is_set() {
             halt.set();
         }
-        let done = AtomicBool::new(false);
+        let halt = &halt;
         std::thread::scope(|scope| {
-            let watcher = scope.spawn(|| {
-                while !done.load(Ordering::Acquire) {
-                    if self.is_set() || deadline.is_some_and(|deadline| Instant::now() >= deadline)
-                    {
-                        halt.set();
-                        break;
+            // The scope waits for the watcher. Dropping the sender ends it, also after a panic.
+            let (_working, ended) = mpsc::channel::<()>();
+            scope.spawn(move || {
+                while !self.is_set() && deadline.is_none_or(|deadline| Instant::now() < deadline) {
+                    if ended.recv_timeout(LOOK_INTERVAL) != Err(RecvTimeoutError::Timeout) {
+                        return;
                     }
-                    std::thread::park_timeout(LOOK_INTERVAL);
                 }
+                halt.set();
             });
-            // Also when `work` panics: the scope waits for the watcher.
-            let _ended = Ended { done: &done, watcher: watcher.thread().clone() };
-            work(&halt)
+
+            work(halt)
         })
     }
 }
@@ -154,19 +153,6 @@ impl Interrupt {
 fn is_ignored(signal: i32) -> bool {
     let mask = of_ourselves("SigIgn:").and_then(|field| u64::from_str_radix(&field, 16).ok());
     mask.is_some_and(|mask| mask >> (signal - 1) & 1 == 1)
-}
-
-/// Tells a watcher that there is nothing to watch any more.
-struct Ended<'a> {
-    done: &'a AtomicBool,
-    watcher: Thread,
-}
-
-impl Drop for Ended<'_> {
-    fn drop(&mut self) {
-        self.done.store(true, Ordering::Release);
-        self.watcher.unpark();
-    }
 }
 
 #[cfg(test)]

@@ -124,7 +124,6 @@ pub(super) fn to_its_end(
         cpu_seconds: usage.cpu_seconds,
         wall_seconds,
         peak_memory_bytes: usage.peak_memory_bytes,
-        preemptions: usage.preemptions,
     })
 }
 

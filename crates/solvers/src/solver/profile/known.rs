@@ -82,16 +82,16 @@ impl Profiles {
         self.pins.extend(file.pin);
         for table in file.solver {
             let line = 1 + text[..table.span().start.min(text.len())].matches('\n').count();
+            let refused =
+                |reason| ProfileError::NotAProfile { path: path.to_owned(), line, reason };
             let mut profile =
-                inherit::profile(table.into_inner(), &self.by_name).map_err(|reason| {
-                    ProfileError::NotAProfile { path: path.to_owned(), line, reason }
-                })?;
+                inherit::profile(table.into_inner(), &self.by_name).map_err(refused)?;
             if profile.crashes.iter().any(|message| message.trim().is_empty()) {
                 let reason = format!(
                     "an empty message in `crashes` of {} would make every answer a crash",
                     profile.name
                 );
-                return Err(ProfileError::NotAProfile { path: path.to_owned(), line, reason });
+                return Err(refused(reason));
             }
             // Solvers are started in a folder of their own, where a path as the user wrote it would
             // mean nothing.
@@ -111,7 +111,7 @@ impl Profiles {
                     profile.name,
                     missing.display()
                 );
-                return Err(ProfileError::NotAProfile { path: path.to_owned(), line, reason });
+                return Err(refused(reason));
             }
             self.by_name.insert(profile.name.clone(), profile);
         }

@@ -46,7 +46,7 @@ pub(super) fn check_hash(
         }
         read => read.and_then(|bytes| serde_json::from_slice(&bytes).map_err(damaged)),
     };
-    let mut seen = seen.map_err(|source| ProvisionError::files(&store, source))?;
+    let mut seen = seen.map_err(ProvisionError::files(&store))?;
     if let Some(expected) =
         pinned.or(seen.get(file).map(String::as_str)).filter(|expected| *expected != actual)
     {
@@ -55,18 +55,16 @@ pub(super) fn check_hash(
     }
     if seen.insert(file.to_owned(), actual.to_owned()).is_none() {
         if pinned.is_none() {
-            (setup.progress)(super::Step::Stage(&format!(
-                "{file} is not pinned: it is trusted on first use"
-            )));
+            setup.tell(&format!("{file} is not pinned: it is trusted on first use"));
         }
-        record::write_whole(&store, &serde_json::to_string_pretty(&seen).unwrap_or_default())?;
+        record::write_json(&store, &seen)?;
     }
     Ok(())
 }
 
 /// The SHA-256 of a file, in hexadecimal.
 pub(super) fn hash_file(path: &Path) -> Result<String, ProvisionError> {
-    let files = |source| ProvisionError::files(path, source);
+    let files = ProvisionError::files(path);
     let mut file = fs::File::open(path).map_err(files)?;
     let mut digest = Sha256::new();
     let mut chunk = vec![0; 1 << 16];
@@ -107,7 +105,7 @@ pub(super) fn unpack(
         Ok(()) => Ok(()),
         Err(_) if setup.interrupt.is_set() => Err(ProvisionError::Interrupted),
         Err(error) if error.kind() == io::ErrorKind::StorageFull => {
-            Err(ProvisionError::files(folder, error))
+            Err(ProvisionError::files(folder)(error))
         }
         Err(error) => Err(ProvisionError::ToolFailed {
             purpose: format!("unpack {}", file.file_name().unwrap_or_default().display()),
@@ -126,7 +124,7 @@ pub(super) fn move_into_place(
     // Temporary folders are private; the cache's are as readable as the user's other files.
     fs::set_permissions(unpacked.path(), fs::Permissions::from_mode(0o755))
         .and_then(|()| fs::rename(unpacked.path(), place))
-        .map_err(|source| ProvisionError::files(place, source))?;
+        .map_err(ProvisionError::files(place))?;
     // It is no longer there to be removed.
     let _path = unpacked.keep();
     Ok(())

@@ -56,7 +56,7 @@ impl CSource<'_> {
         let scratch = Scratch::new()?;
         for (name, text) in [(self.name, self.text)].iter().chain(self.headers) {
             let path = scratch.path().join(name);
-            fs::write(&path, text).map_err(|error| ProvisionError::files(&path, error))?;
+            fs::write(&path, text).map_err(ProvisionError::files(&path))?;
         }
         let command = Command::new(compiler)
             .args(["-x", "c", "-std=gnu11", "-O2", "-g0"])

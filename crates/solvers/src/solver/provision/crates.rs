@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::archive::{self, PackageKind};
-use super::{ProvisionError, Setup, Step, record, tool};
+use super::{ProvisionError, Setup, record, tool};
 use crate::solver::process::Command;
 
 /// What the pin of a crate has as its `kind`.
@@ -19,7 +19,7 @@ pub(super) fn unpack(
     parent: &Path,
 ) -> Result<(), ProvisionError> {
     let purpose = format!("download the crate {name} {version}");
-    (setup.progress)(Step::Stage(&format!("downloading {name} {version} ({KIND})")));
+    setup.tell(&format!("downloading {name} {version} ({KIND})"));
     // `info` fetches this one crate, without its dependencies, and runs nothing of it.
     let command =
         Command::new(tool::find("cargo", &purpose)?).arg("info").arg(format!("{name}@{version}"));
@@ -42,8 +42,7 @@ pub(super) fn unpack(
     )?;
     archive::unpack(setup, &archive, parent, PackageKind::Source)?;
     let unpacked = parent.join(format!("{name}-{version}"));
-    fs::rename(&unpacked, parent.join(name))
-        .map_err(|source| ProvisionError::files(&unpacked, source))
+    fs::rename(&unpacked, parent.join(name)).map_err(ProvisionError::files(&unpacked))
 }
 
 /// Where Cargo keeps the crates that it has downloaded.

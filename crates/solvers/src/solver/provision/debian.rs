@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use super::archive::{check_hash, hash_file, move_into_place};
-use super::{Cache, ProvisionError, Setup, Step, record, tool};
+use super::{Cache, ProvisionError, Setup, record, tool};
 use crate::solver::process::{Command, find_program};
 use crate::solver::profile::{Profile, Version};
 
@@ -28,12 +28,11 @@ pub(super) fn provide(
     if let Some(installed) =
         machine_wide(profile).filter(|installed| installed.version.agrees_with(version))
     {
-        std::fs::create_dir_all(&folder)
-            .map_err(|source| ProvisionError::files(&folder, source))?;
+        std::fs::create_dir_all(&folder).map_err(ProvisionError::files(&folder))?;
         return record::store(&folder, profile, &installed);
     }
     if !folder.is_dir() {
-        (setup.progress)(Step::Stage(&format!("downloading {}", packages.join(", "))));
+        setup.tell(&format!("downloading {}", packages.join(", ")));
         let unpacked = setup.cache.temporary()?;
         download_and_unpack(setup, packages, unpacked.path())?;
         setup.cache.make("packages")?;
@@ -71,8 +70,7 @@ pub(super) fn download_and_unpack(
         // The machine's lists of packages are missing or old, and only root may update them.
         let _lock = setup.cache.lock("apt", setup)?;
         let lists = setup.cache.make("apt/lists")?;
-        let lists =
-            std::path::absolute(&lists).map_err(|source| ProvisionError::files(&lists, source))?;
+        let lists = std::path::absolute(&lists).map_err(ProvisionError::files(&lists))?;
         let private = [
             format!("-oDir::State::Lists={}", lists.display()),
             "-oDir::Cache::pkgcache=".to_owned(),

@@ -160,7 +160,11 @@ pub enum ProvisionError {
 
 impl ProvisionError {
     /// A file at `path` could not be read or written.
-    pub(super) fn files(path: &Path, source: io::Error) -> Self {
-        ProvisionError::Files { path: path.to_owned(), source }
+    pub(super) fn files(path: &Path) -> impl Fn(io::Error) -> Self + Copy {
+        move |source| ProvisionError::Files { path: path.to_owned(), source }
+    }
+
+    pub(super) fn tool_failed(purpose: &str, exit: &str, output: String) -> Self {
+        ProvisionError::ToolFailed { purpose: purpose.to_owned(), exit: exit.to_owned(), output }
     }
 }

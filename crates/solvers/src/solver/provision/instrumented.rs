@@ -26,7 +26,7 @@ use super::c_source::{CSource, RUNTIME};
 use super::compiler::{self, Compiler};
 use super::record::{self, Installed};
 use super::requirements::{self, Requirement};
-use super::{Cache, ProvisionError, Setup, Step, pypi, tool};
+use super::{Cache, ProvisionError, Setup, pypi, tool};
 use crate::solver::process::{Command, Scratch};
 use crate::solver::profile::{CounterSource, Profile};
 
@@ -129,9 +129,7 @@ pub(super) fn provide(
     // A build outlives the machine's default compiler, unless the user asks for another.
     let chosen = Compiler::chosen(setup.interrupt)?;
     if let (None, Some(name)) = (&chosen, compiler::chosen()) {
-        (setup.progress)(Step::Stage(&format!(
-            "CXX={name} is ignored: it is not a g++ of GCC 12 to 15"
-        )));
+        setup.tell(&format!("CXX={name} is ignored: it is not a g++ of GCC 12 to 15"));
     }
     let earlier =
         earlier.filter(|build| chosen.as_ref().is_none_or(|chosen| build.state.admits(chosen)));
@@ -149,11 +147,7 @@ pub(super) fn provide(
     let mut build = if let Some(build) = earlier.filter(|build| build.state.admits(&compiler)) {
         build
     } else {
-        requirements::check(
-            Requirement::of(&profile.source).iter().copied(),
-            &purpose,
-            setup.interrupt,
-        )?;
+        requirements::check(Requirement::of(&profile.source), &purpose, setup.interrupt)?;
         Build::configure(setup, package, release, &folder, &compiler)?
     };
     if !build.state.compiled {
@@ -178,8 +172,7 @@ impl Build {
     }
 
     fn save(&self) -> Result<(), ProvisionError> {
-        let text = serde_json::to_string_pretty(&self.state).unwrap_or_default();
-        record::write_whole(&self.folder.join("state.json"), &text)
+        record::write_json(&self.folder.join("state.json"), &self.state)
     }
 
     /// The folder in which Z3's makefile works. It must stay where it was when compiling began: the
@@ -197,10 +190,10 @@ impl Build {
         compiler: &Compiler,
     ) -> Result<Self, ProvisionError> {
         let download = pypi::download(setup, package, release, PackageKind::Source, false)?;
-        (setup.progress)(Step::Stage(&format!(
+        setup.tell(&format!(
             "unpacking and configuring {package} {release} for {}",
             compiler.banner
-        )));
+        ));
         let unpacked = setup.cache.temporary()?;
         archive::unpack(setup, &download.file, unpacked.path(), PackageKind::Source)?;
         // The archive holds one folder, named after the package.
@@ -218,13 +211,13 @@ impl Build {
         // Z3's Python package, which stands where the executable is to come.
         let python = inner.join("z3");
         if python.is_dir() {
-            fs::remove_dir_all(&python).map_err(|source| ProvisionError::files(&python, source))?;
+            fs::remove_dir_all(&python).map_err(ProvisionError::files(&python))?;
         }
         if folder.exists() {
-            fs::remove_dir_all(folder).map_err(|source| ProvisionError::files(folder, source))?;
+            fs::remove_dir_all(folder).map_err(ProvisionError::files(folder))?;
         }
         setup.cache.make("builds")?;
-        fs::rename(&inner, folder).map_err(|source| ProvisionError::files(folder, source))?;
+        fs::rename(&inner, folder).map_err(ProvisionError::files(folder))?;
         let state = State {
             recipe: RECIPE.to_owned(),
             compiler: compiler.banner.clone(),
@@ -327,7 +320,7 @@ impl Build {
                 || linked
                 || (has_extension(&file, &["o"]) && !inputs.contains(&resolved(&file)))
             {
-                fs::remove_file(&file).map_err(|source| ProvisionError::files(&file, source))?;
+                fs::remove_file(&file).map_err(ProvisionError::files(&file))?;
             }
         }
         Ok(())
@@ -342,7 +335,7 @@ impl Build {
         runtime: Option<CSource<'_>>,
         profile: &Profile,
     ) -> Result<(), ProvisionError> {
-        (setup.progress)(Step::Stage("linking"));
+        setup.tell("linking");
         let scratch = Scratch::new()?;
         let mut extra = None;
         if let Some(source) = runtime {
@@ -370,7 +363,7 @@ impl Build {
                     std::os::unix::fs::symlink("core/build", &notes)
                 }
             })
-            .map_err(|source| ProvisionError::files(&self.folder, source))?;
+            .map_err(ProvisionError::files(&self.folder))?;
         record::make(&self.folder, profile)
     }
 }

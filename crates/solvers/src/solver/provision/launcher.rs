@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 
 use super::archive::hash_text;
 use super::c_source::CSource;
-use super::{ProvisionError, Setup, Step, record, tool};
+use super::{ProvisionError, Setup, record, tool};
 use crate::solver::profile::Launcher;
 
 /// The folder of launchers in an unpacked package.
@@ -131,24 +131,22 @@ pub(super) fn install(
     launcher: Launcher,
 ) -> Result<(), ProvisionError> {
     let (name, recipe) = recipe(launcher);
-    (setup.progress)(Step::Stage(&format!(
-        "making the command {name}, which the package does not have"
-    )));
+    setup.tell(&format!("making the command {name}, which the package does not have"));
     let (launcher, made_of) = places(folder, name);
     let bin = folder.join(FOLDER);
-    fs::create_dir_all(&bin).map_err(|source| ProvisionError::files(&bin, source))?;
+    fs::create_dir_all(&bin).map_err(ProvisionError::files(&bin))?;
     // Beside its place, then renamed: another process may be running the old one.
     let new = launcher.with_extension("new");
     match &recipe {
         Recipe::Python(text) => {
             let script = format!("{}\n{PYTHON_PRELUDE}\n\n{text}", first_line(setup, name)?);
-            fs::write(&new, script).map_err(|source| ProvisionError::files(&new, source))?;
+            fs::write(&new, script).map_err(ProvisionError::files(&new))?;
         }
         Recipe::C(c) => c.compile(setup, folder, name, &new)?,
     }
     fs::set_permissions(&new, fs::Permissions::from_mode(0o755))
         .and_then(|()| fs::rename(&new, &launcher))
-        .map_err(|source| ProvisionError::files(&launcher, source))?;
+        .map_err(ProvisionError::files(&launcher))?;
     record::write_whole(&made_of, &hash(&recipe))
 }
 
@@ -226,7 +224,7 @@ fn first_line(setup: &Setup<'_>, name: &str) -> Result<String, ProvisionError> {
              most, because the first line of {name} names it; put another python3 first in PATH"
         );
         let source = io::Error::new(io::ErrorKind::InvalidInput, reason);
-        return Err(ProvisionError::files(Path::new(python), source));
+        return Err(ProvisionError::files(Path::new(python))(source));
     }
     Ok(line)
 }

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use serde::Deserialize;
+use serde_json::Value;
 
 use super::pypi::COMMON_PYTHON;
-use super::{Cache, ProvisionError, Setup, Step, provide, record, tool};
+use super::{Cache, ProvisionError, Setup, provide, record, tool};
 use crate::solver::installed::Solver;
 use crate::solver::process::Interrupt;
 use crate::solver::profile::{ProfileError, Profiles, SolverSpec, Version};
@@ -27,12 +27,12 @@ pub fn known_profiles(file: Option<&Path>, cache: &Cache) -> Result<Profiles, Pr
 /// was known before.
 pub fn provide_newest(spec: &SolverSpec, setup: &Setup<'_>) -> Result<Solver, ProvisionError> {
     let Some(package) = setup.profiles.followed(spec) else { return provide(spec, setup) };
-    (setup.progress)(Step::Stage(&format!("asking for the newest release of {package}")));
+    setup.tell(&format!("asking for the newest release of {package}"));
     let version = match newest_release(package, setup) {
         Ok(release) => version_of(&release),
         Err(ProvisionError::Interrupted) => return Err(ProvisionError::Interrupted),
         Err(error) => {
-            (setup.progress)(Step::Stage(&format!("{error}; using the known version")));
+            setup.tell(&format!("{error}; using the known version"));
             return provide(spec, setup);
         }
     };
@@ -40,10 +40,8 @@ pub fn provide_newest(spec: &SolverSpec, setup: &Setup<'_>) -> Result<Solver, Pr
     let _lock = setup.cache.lock("newest", setup)?;
     let mut found = found(setup.cache);
     found.insert(package.to_owned(), version);
-    record::write_whole(
-        &file(setup.cache),
-        &serde_json::to_string_pretty(&found).unwrap_or_default(),
-    )?;
+    record::write_json(&file(setup.cache), &found)?;
+
     Ok(solver)
 }
 
@@ -58,22 +56,6 @@ fn found(cache: &Cache) -> BTreeMap<String, Version> {
     serde_json::from_str(&text).unwrap_or_default()
 }
 
-/// What `pip install --report` says, as far as it matters here.
-#[derive(Deserialize)]
-struct Report {
-    install: Vec<Item>,
-}
-
-#[derive(Deserialize)]
-struct Item {
-    metadata: Metadata,
-}
-
-#[derive(Deserialize)]
-struct Metadata {
-    version: Version,
-}
-
 /// The newest release that has a wheel for this machine.
 fn newest_release(package: &str, setup: &Setup<'_>) -> Result<Version, ProvisionError> {
     let purpose = format!("ask for the newest release of {package}");
@@ -83,12 +65,12 @@ fn newest_release(package: &str, setup: &Setup<'_>) -> Result<Version, Provision
         .arg(package);
     let run = tool::succeed(command, &purpose, setup.interrupt)?;
     let text = run.stdout_text();
-    let report: Option<Report> = serde_json::from_str(&text).ok();
-    let first = report.and_then(|report| report.install.into_iter().next());
-    first.map(|item| item.metadata.version).ok_or_else(|| ProvisionError::ToolFailed {
-        purpose,
-        exit: "no release in its report".to_owned(),
-        output: text.chars().take(200).collect(),
+    let report: Value = serde_json::from_str(&text).unwrap_or_default();
+    let release = report["install"][0]["metadata"]["version"].as_str();
+
+    release.and_then(|it| it.parse().ok()).ok_or_else(|| {
+        let output = text.chars().take(200).collect();
+        ProvisionError::tool_failed(&purpose, "no release in its report", output)
     })
 }
 
@@ -131,11 +113,7 @@ fn listed(
     let output = tool::succeed(command, &purpose, interrupt)?.stdout_text();
     let Some(listed) = output.lines().find_map(|line| line.strip_prefix("Available versions:"))
     else {
-        return Err(ProvisionError::ToolFailed {
-            purpose,
-            exit: "no list of versions".to_owned(),
-            output,
-        });
+        return Err(ProvisionError::tool_failed(&purpose, "no list of versions", output));
     };
     let versions = listed.split(',').filter_map(|it| it.trim().split(".post").next()?.parse().ok());
     Ok(versions.map(|it| version_of(&it)).collect())

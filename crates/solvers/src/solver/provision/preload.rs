@@ -26,10 +26,9 @@ pub fn preload_library(folder: &Path, interrupt: &Interrupt) -> Result<PathBuf, 
     // The compiler stands for the machine's C library too, should several machines share the cache.
     let version = tool::succeed(Command::new(&compiler).arg("--version"), purpose, interrupt)?;
     let hash = hash_text(&(version.stdout_text() + &PRELOAD.whole_text()));
-    fs::create_dir_all(folder).map_err(|source| ProvisionError::files(folder, source))?;
+    fs::create_dir_all(folder).map_err(ProvisionError::files(folder))?;
     // Solvers run in a folder of their own.
-    let folder =
-        fs::canonicalize(folder).map_err(|source| ProvisionError::files(folder, source))?;
+    let folder = fs::canonicalize(folder).map_err(ProvisionError::files(folder))?;
     let library = folder.join(format!("preload-{}.so", &hash[..HASH_DIGITS]));
     if library
         .as_os_str()
@@ -39,17 +38,15 @@ pub fn preload_library(folder: &Path, interrupt: &Interrupt) -> Result<PathBuf, 
     {
         let reason = "the loader takes blanks and colons in LD_PRELOAD for separators; set \
                       MULSTRINGFUZZ_CACHE to a folder without";
-        return Err(ProvisionError::files(
-            &library,
-            io::Error::new(io::ErrorKind::InvalidInput, reason),
-        ));
+        let source = io::Error::new(io::ErrorKind::InvalidInput, reason);
+        return Err(ProvisionError::files(&library)(source));
     }
     if !library.is_file() {
         // Beside its place, then renamed: another process may be doing the same, and a solver
         // loading it.
         let new = library.with_extension(format!("{}.new", std::process::id()));
         PRELOAD.compile(&compiler, &["-shared", "-fPIC"], &new, interrupt)?;
-        fs::rename(&new, &library).map_err(|source| ProvisionError::files(&library, source))?;
+        fs::rename(&new, &library).map_err(ProvisionError::files(&library))?;
     }
     Ok(library)
 }

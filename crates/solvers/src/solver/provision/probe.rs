@@ -41,23 +41,13 @@ pub fn self_test(solver: &Solver, interrupt: &Interrupt) -> Result<(), Provision
 }
 
 fn decide(solver: &Solver, scripts: SelfTest, interrupt: &Interrupt) -> Result<(), ProvisionError> {
-    expect(
-        solver,
-        "a satisfiable script",
-        &Answer::Sat,
-        &scripts.satisfiable(),
-        RunOptions::default(),
-        interrupt,
-    )?;
-    let unsatisfiable = scripts.unsatisfiable();
-    expect(
-        solver,
-        "an unsatisfiable script",
-        &Answer::Unsat,
-        &unsatisfiable,
-        RunOptions::default(),
-        interrupt,
-    )?;
+    for (what, expected, text) in [
+        ("a satisfiable script", Answer::Sat, scripts.satisfiable()),
+        ("an unsatisfiable script", Answer::Unsat, scripts.unsatisfiable()),
+    ] {
+        expect(solver, what, &expected, &text, RunOptions::default(), interrupt)?;
+    }
+
     Ok(())
 }
 

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use super::archive::{PackageKind, check_hash, hash_file, move_into_place, unpack};
-use super::{Cache, ProvisionError, Setup, Step, launcher, record, tool};
+use super::{Cache, ProvisionError, Setup, launcher, record, tool};
 use crate::solver::profile::{Launcher, Profile};
 
 /// Has pip take the wheels of a Python for which nearly every release has one.
@@ -54,7 +54,7 @@ pub(super) fn unpacked(
     let _lock = setup.cache.lock(&format!("{package}-{release}"), setup)?;
     if !folder.is_dir() {
         let download = download(setup, package, release, PackageKind::Wheel, fits_any_python)?;
-        (setup.progress)(Step::Stage(&format!("unpacking {package} {release}")));
+        setup.tell(&format!("unpacking {package} {release}"));
         let unpacked = setup.cache.temporary()?;
         unpack(setup, &download.file, unpacked.path(), PackageKind::Wheel)?;
         setup.cache.make("packages")?;
@@ -73,14 +73,13 @@ pub(super) fn download(
     fits_any_python: bool,
 ) -> Result<Download, ProvisionError> {
     let purpose = format!("download {package} {release}");
-    (setup.progress)(Step::Stage(&format!("downloading {package} {release} ({})", kind.name())));
+    setup.tell(&format!("downloading {package} {release} ({})", kind.name()));
     let folder = setup.cache.temporary()?;
     let pinned = setup.profiles.pin(package, release, kind.name());
     let (requirements, files) =
         (folder.path().join("requirements.txt"), folder.path().join("files"));
     let fetch = |requirement: &str, python_version: Option<&str>| {
-        fs::write(&requirements, requirement)
-            .map_err(|source| ProvisionError::files(&requirements, source))?;
+        fs::write(&requirements, requirement).map_err(ProvisionError::files(&requirements))?;
         let command = tool::pip(&purpose)?
             .args(["--quiet", "download", "--no-deps", "--progress-bar=off"])
             .arg("--dest")
@@ -100,8 +99,7 @@ pub(super) fn download(
         if let Err(ProvisionError::ToolFailed { output, .. }) = &fetched {
             check_platform(output, &purpose)?;
             if let Some(output) = describe_missing_release(output, package, release) {
-                let exit = "no such release".to_owned();
-                return Err(ProvisionError::ToolFailed { purpose: purpose.clone(), exit, output });
+                return Err(ProvisionError::tool_failed(&purpose, "no such release", output));
             }
         }
         fetched.map(drop)
@@ -124,12 +122,9 @@ pub(super) fn download(
         }
         fetched => fetched?,
     }
-    let file =
-        record::files(&files).into_iter().next().ok_or_else(|| ProvisionError::ToolFailed {
-            purpose: purpose.clone(),
-            exit: "no file was downloaded".to_owned(),
-            output: String::new(),
-        })?;
+    let file = record::files(&files).into_iter().next().ok_or_else(|| {
+        ProvisionError::tool_failed(&purpose, "no file was downloaded", String::new())
+    })?;
     let sha256 = hash_file(&file)?;
     let name = file.file_name().unwrap_or_default().display().to_string();
     check_platform(&name, &purpose)?;

@@ -10,7 +10,7 @@ use super::c_source::RUNTIME;
 use super::compiler::Compiler;
 use super::record::{self, Installed};
 use super::requirements::{self, Requirement};
-use super::{Cache, ProvisionError, Setup, Step, crates, debian, tool};
+use super::{Cache, ProvisionError, Setup, crates, debian, tool};
 use crate::solver::process::Command;
 use crate::solver::profile::{Profile, Recipe};
 
@@ -76,11 +76,7 @@ pub(super) fn provide(
         compiler.banner
     ));
     if !fs::read_to_string(folder.join(MADE_OF)).is_ok_and(|text| text == made_of) {
-        requirements::check(
-            Requirement::of(&profile.source).iter().copied(),
-            &purpose,
-            setup.interrupt,
-        )?;
+        requirements::check(Requirement::of(&profile.source), &purpose, setup.interrupt)?;
         ingredients.lay_out(setup, &compiler, &folder)?;
         record::write_whole(&folder.join(MADE_OF), &made_of)?;
     }
@@ -109,7 +105,7 @@ impl Ingredients {
         for (name, version) in self.crates {
             crates::unpack(setup, name, version, new.path())?;
         }
-        (setup.progress)(Step::Stage(&format!("downloading {}", self.debian.join(", "))));
+        setup.tell(&format!("downloading {}", self.debian.join(", ")));
         let packages: Vec<String> = self.debian.iter().map(ToString::to_string).collect();
         debian::download_and_unpack(setup, &packages, &new.path().join("debian"))?;
         let runtime = new.path().join("runtime.o");
@@ -117,7 +113,7 @@ impl Ingredients {
         record::write_whole(&new.path().join("rules.mk"), RULES)?;
         record::write_whole(&new.path().join("Makefile"), self.makefile)?;
         if folder.exists() {
-            fs::remove_dir_all(folder).map_err(|source| ProvisionError::files(folder, source))?;
+            fs::remove_dir_all(folder).map_err(ProvisionError::files(folder))?;
         }
         setup.cache.make("builds")?;
         archive::move_into_place(new, folder)

@@ -83,7 +83,7 @@ pub(super) fn make(folder: &Path, profile: &Profile) -> Result<(), ProvisionErro
         }
     })?;
     fs::set_permissions(&executable, fs::Permissions::from_mode(0o755))
-        .map_err(|source| ProvisionError::files(&executable, source))?;
+        .map_err(ProvisionError::files(&executable))?;
     let libraries = if matches!(profile.source, crate::solver::profile::Source::Debian { .. }) {
         library_folders(folder)
     } else {
@@ -108,14 +108,16 @@ pub(super) fn store(
     profile: &Profile,
     installed: &Installed,
 ) -> Result<(), ProvisionError> {
-    let path = file(folder, profile);
-    let text = serde_json::to_string_pretty(installed).unwrap_or_default();
-    write_whole(&path, &text)
+    write_json(&file(folder, profile), installed)
+}
+
+pub(super) fn write_json(path: &Path, value: &impl Serialize) -> Result<(), ProvisionError> {
+    write_whole(path, &serde_json::to_string_pretty(value).unwrap_or_default())
 }
 
 /// Replaces a file as a whole.
 pub(super) fn write_whole(path: &Path, text: &str) -> Result<(), ProvisionError> {
-    replace(path, text.as_bytes()).map_err(|source| ProvisionError::files(path, source))
+    replace(path, text.as_bytes()).map_err(ProvisionError::files(path))
 }
 
 /// All files under `folder`, in a fixed order. Folders that cannot be read are passed over.

@@ -82,12 +82,12 @@ fn missing_gcc(default: Option<&Compiler>) -> (String, String) {
 /// # Errors
 /// [`ProvisionError::MissingProgram`] names everything that is missing.
 pub(super) fn check(
-    required: impl IntoIterator<Item = Requirement>,
+    required: &[Requirement],
     purpose: &str,
     interrupt: &Interrupt,
 ) -> Result<(), ProvisionError> {
     let mut missing = Vec::new();
-    for requirement in required.into_iter().collect::<BTreeSet<_>>() {
+    for requirement in required.iter().collect::<BTreeSet<_>>() {
         missing.extend(requirement.missing(interrupt)?);
     }
     if missing.is_empty() {

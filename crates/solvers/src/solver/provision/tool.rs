@@ -69,7 +69,7 @@ pub(super) fn succeed(
     let output = printed[printed.ceil_char_boundary(printed.len().saturating_sub(QUOTED_BYTES))..]
         .trim()
         .to_owned();
-    Err(ProvisionError::ToolFailed { purpose: purpose.to_owned(), exit, output })
+    Err(ProvisionError::tool_failed(purpose, &exit, output))
 }
 
 /// What `command` prints; none if it fails or cannot be started.
@@ -93,10 +93,7 @@ pub(super) fn compile(
     planned: usize,
     compiled: impl Fn(&str) -> Option<&str> + Send + 'static,
 ) -> Result<(), ProvisionError> {
-    (setup.progress)(Step::Stage(&format!(
-        "compiling {planned} objects, {} at a time",
-        setup.jobs
-    )));
+    setup.tell(&format!("compiling {planned} objects, {} at a time", setup.jobs));
     let progress = Arc::clone(&setup.progress);
     let (mut line, mut done) = (Vec::new(), 0);
     let mut building = make.arg(format!("--jobs={}", setup.jobs));

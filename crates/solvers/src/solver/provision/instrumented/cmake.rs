@@ -57,16 +57,16 @@ pub(super) fn configure(
     work: &Path,
 ) -> Result<(), ProvisionError> {
     let purpose = "configure Z3";
-    fs::create_dir_all(work).map_err(|source| ProvisionError::files(work, source))?;
+    fs::create_dir_all(work).map_err(ProvisionError::files(work))?;
     header::write(work)?;
     let cmake = pypi::unpacked(setup, "cmake", CMAKE_RELEASE, false)?.join("cmake/data/bin/cmake");
     // Python's archives come without the right to execute.
     fs::set_permissions(&cmake, fs::Permissions::from_mode(0o755))
-        .map_err(|source| ProvisionError::files(&cmake, source))?;
+        .map_err(ProvisionError::files(&cmake))?;
     let compat = work.join(COMPAT);
     fs::create_dir_all(&compat)
         .and_then(|()| fs::write(compat.join("format"), FORMAT))
-        .map_err(|source| ProvisionError::files(&compat, source))?;
+        .map_err(ProvisionError::files(&compat))?;
     let (lenient, header) = (compiler.lenient_flags(), header::path(work));
     let flags = format!(
         "--coverage -g0 -fno-pie{lenient} -isystem {} -include {}",
@@ -99,9 +99,8 @@ pub(super) fn configure(
     }
     tool::succeed(command, purpose, setup.interrupt)?;
     for file in flag_files(work) {
-        let text =
-            fs::read_to_string(&file).map_err(|source| ProvisionError::files(&file, source))?;
-        fs::write(&file, adapt(&text)).map_err(|source| ProvisionError::files(&file, source))?;
+        let text = fs::read_to_string(&file).map_err(ProvisionError::files(&file))?;
+        fs::write(&file, adapt(&text)).map_err(ProvisionError::files(&file))?;
     }
     Ok(())
 }
@@ -128,7 +127,7 @@ fn adapt(flags: &str) -> String {
 /// What the compiler is called with for the sources of `z3`.
 pub(super) fn flags(work: &Path) -> Result<String, ProvisionError> {
     let path = work.join(SHELL).join("CMakeFiles/shell.dir/flags.make");
-    let text = fs::read_to_string(&path).map_err(|source| ProvisionError::files(&path, source))?;
+    let text = fs::read_to_string(&path).map_err(ProvisionError::files(&path))?;
     let values = text.lines().filter_map(|line| line.strip_prefix("CXX_")?.split_once(" = "));
     Ok(values.map(|(_, value)| value).collect::<Vec<_>>().join(" "))
 }
@@ -136,7 +135,7 @@ pub(super) fn flags(work: &Path) -> Result<String, ProvisionError> {
 /// The objects of `z3`, relative to the build's folder, in the order in which they are linked.
 pub(super) fn link_inputs(work: &Path) -> Result<Vec<String>, ProvisionError> {
     let path = work.join(SHELL).join("CMakeFiles/shell.dir/objects1.rsp");
-    let text = fs::read_to_string(&path).map_err(|source| ProvisionError::files(&path, source))?;
+    let text = fs::read_to_string(&path).map_err(ProvisionError::files(&path))?;
     Ok(inputs(&text))
 }
 

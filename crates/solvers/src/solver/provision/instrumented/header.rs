@@ -40,8 +40,7 @@ pub(super) fn path(work: &Path) -> PathBuf {
 /// # Errors
 /// When it cannot be written.
 pub(super) fn write(work: &Path) -> Result<(), ProvisionError> {
-    fs::write(path(work), STANDARD_HEADERS)
-        .map_err(|source| ProvisionError::files(&path(work), source))
+    fs::write(path(work), STANDARD_HEADERS).map_err(ProvisionError::files(&path(work)))
 }
 
 /// Compiles it once, with the flags of all objects.
@@ -75,5 +74,5 @@ pub(super) fn precompile(
         .arg(&new)
         .in_folder(work);
     tool::succeed(command, purpose, setup.interrupt)?;
-    fs::rename(&new, &target).map_err(|source| ProvisionError::files(&target, source))
+    fs::rename(&new, &target).map_err(ProvisionError::files(&target))
 }

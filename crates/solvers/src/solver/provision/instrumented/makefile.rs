@@ -34,10 +34,9 @@ pub(super) fn configure(
     compat: &Path,
 ) -> Result<(), ProvisionError> {
     let distutils = compat.join("distutils");
-    let write = |path: PathBuf, text: &str| {
-        fs::write(&path, text).map_err(|source| ProvisionError::files(&path, source))
-    };
-    fs::create_dir_all(&distutils).map_err(|source| ProvisionError::files(&distutils, source))?;
+    let write =
+        |path: PathBuf, text: &str| fs::write(&path, text).map_err(ProvisionError::files(&path));
+    fs::create_dir_all(&distutils).map_err(ProvisionError::files(&distutils))?;
     write(distutils.join("__init__.py"), "")?;
     write(distutils.join("sysconfig.py"), DISTUTILS)?;
     let command = Command::new(tool::find("python3", "configure Z3")?)
@@ -71,7 +70,7 @@ pub(super) fn link_inputs(work: &Path) -> Result<Vec<String>, ProvisionError> {
     let inputs = inputs(&read(work, MAKEFILE)?);
     if inputs.is_empty() {
         let source = io::Error::new(io::ErrorKind::InvalidData, "no rule for the z3 executable");
-        return Err(ProvisionError::files(&work.join(MAKEFILE), source));
+        return Err(ProvisionError::files(&work.join(MAKEFILE))(source));
     }
     Ok(inputs)
 }
@@ -79,7 +78,7 @@ pub(super) fn link_inputs(work: &Path) -> Result<Vec<String>, ProvisionError> {
 /// The text of a file of the build's folder.
 fn read(work: &Path, file: &str) -> Result<String, ProvisionError> {
     let path = work.join(file);
-    fs::read_to_string(&path).map_err(|source| ProvisionError::files(&path, source))
+    fs::read_to_string(&path).map_err(ProvisionError::files(&path))
 }
 
 /// Z3's `config.mk` with our flags: optimised as little as the counts allow, not
