@@ -14,6 +14,5 @@ pub mod version;
 pub use directory::{RunDirectory, names};
 pub use error::RecordError;
 pub use file::{can_write, write_atomically};
-pub use reader::{each_row, read_sound_rows};
-pub use reader::{read_json, read_last_row, read_rows};
-pub use table::{Row, Table};
+pub use reader::{each_row, if_there, read_json, read_last_row, read_rows, read_sound_rows};
+pub use table::Table;

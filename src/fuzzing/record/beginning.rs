@@ -10,6 +10,7 @@ use serde::de::DeserializeOwned;
 
 use super::format::{Environment, LineTable};
 use crate::fuzzing::config::RunConfig;
+use msf_solvers::compression::LEVEL;
 use msf_support::storage::file::write_atomically;
 use msf_support::storage::{RecordError, RunDirectory, names};
 
@@ -19,8 +20,6 @@ pub(super) const WORK_COLUMN: &str = "target_work";
 const LINES: &str = "lines";
 /// The seeds within `observations/`.
 const SEEDS: &str = "seeds.json";
-/// The level at which zstd compresses tables: its default.
-const COMPRESSION_LEVEL: i32 = 3;
 /// Most bytes that a table may be unpacked.
 const LARGEST_TABLE: u64 = 1 << 28;
 
@@ -46,8 +45,7 @@ pub(super) fn write(
 /// Writes a large table as compressed JSON.
 pub(super) fn write_table(path: &Path, table: &impl Serialize) -> Result<(), RecordError> {
     let json = serde_json::to_vec(table).map_err(|error| RecordError::damaged(path, error))?;
-    let compressed =
-        zstd::encode_all(json.as_slice(), COMPRESSION_LEVEL).map_err(RecordError::write(path))?;
+    let compressed = zstd::encode_all(json.as_slice(), LEVEL).map_err(RecordError::write(path))?;
     write_atomically(path, &compressed)
 }
 

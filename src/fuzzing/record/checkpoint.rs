@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::format::CheckpointRecord;
 use super::frame;
-use msf_support::storage::{RecordError, RunDirectory, names};
+use msf_support::storage::{RecordError, RunDirectory, if_there, names};
 
 /// A checkpoint as it lies in the file: the state, and the encoded archive.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,11 +25,7 @@ impl Checkpoint {
 
     /// Reads the checkpoint; `None` if there is none.
     pub(crate) fn read(path: &Path) -> Result<Option<Self>, RecordError> {
-        let bytes = match std::fs::read(path) {
-            Ok(bytes) => bytes,
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
-            Err(source) => return Err(RecordError::Read { path: path.to_owned(), source }),
-        };
+        let Some(bytes) = if_there(path, std::fs::read)? else { return Ok(None) };
         let (head, archive, _) = frame::decode(&bytes)
             .ok_or_else(|| RecordError::damaged(path, "its checksum is wrong"))?;
         let record =

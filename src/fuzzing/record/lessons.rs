@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 use msf_support::storage::file::write_atomically;
-use msf_support::storage::{RecordError, names};
+use msf_support::storage::{RecordError, if_there, names};
 
 /// What was learned of one candidate.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, Default)]
@@ -84,10 +84,7 @@ impl LessonStore {
 /// The lessons of the run in `root`; none of a run that learned nothing.
 pub(crate) fn read_lessons(root: &Path) -> Result<Vec<Lesson>, RecordError> {
     let path = root.join(names::KNOWN);
-    let text = match fs::read_to_string(&path) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),
-        text => text.map_err(RecordError::read(&path))?,
-    };
+    let text = if_there(&path, fs::read_to_string)?.unwrap_or_default();
     text.lines()
         .map(|line| serde_json::from_str(line).map_err(|error| RecordError::damaged(&path, error)))
         .collect()

@@ -238,8 +238,8 @@ impl ObservationLog {
         let coverage =
             head.has_coverage.then(|| LineCounts::decode(body).map(Arc::new)).transpose();
         let observation = Observation {
-            target: head.target.into(),
-            reference: head.reference.into(),
+            target: head.target,
+            reference: head.reference,
             coverage: coverage.map_err(|error| self.damaged(error))?,
             trace: None,
             solver_seconds: head.solver_seconds,

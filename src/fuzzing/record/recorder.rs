@@ -11,13 +11,11 @@ use super::ScreeningDetails;
 use super::beginning;
 use super::checkpoint::Checkpoint;
 use super::format::{
-    Aftermath, CoverageRow, Environment, EvaluationRow, FrontRow, GenerationRow, LineTable,
-    PopulationRow, Spent, Summary,
+    Aftermath, Environment, EvaluationRow, GenerationRow, LineTable, PopulationRow, Spent,
 };
 use super::lessons::{Lesson, LessonStore};
 use super::log::ObservationLog;
 use super::reader::{read_clock, read_summary};
-use super::result;
 use super::scripts::ScriptLog;
 use super::traces::TraceStore;
 use crate::fuzzing::config::RunConfig;
@@ -228,18 +226,5 @@ impl Recorder {
     /// Keeps a lesson, unless it is kept already.
     pub(crate) fn lesson(&mut self, lesson: &Lesson) -> Result<(), RecordError> {
         self.lessons.add(lesson)
-    }
-
-    /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV
-    /// has it (not where no lines were counted), the summary (last: where it is, all is).
-    pub(crate) fn result(
-        &self,
-        population: &BTreeMap<String, String>,
-        front: &[FrontRow],
-        coverage: &[CoverageRow],
-        tracefile: &str,
-        summary: &Summary,
-    ) -> Result<(), RecordError> {
-        result::write(&self.directory, population, front, coverage, tracefile, summary)
     }
 }

@@ -4,26 +4,31 @@
 use std::collections::BTreeMap;
 use std::fs;
 
+use super::Recorder;
 use super::format::{CoverageRow, FrontRow, Summary};
 use msf_support::storage::{RecordError, RunDirectory, names, rendered, table};
 
-/// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV has
-/// it (not where no lines were counted), the summary (last: where it is, all is).
-pub(super) fn write(
-    directory: &RunDirectory,
-    population: &BTreeMap<String, String>,
-    front: &[FrontRow],
-    coverage: &[CoverageRow],
-    tracefile: &str,
-    summary: &Summary,
-) -> Result<(), RecordError> {
-    replace_population(directory, population)?;
-    directory.write(names::FRONT, &table::whole(front, &directory.path(names::FRONT))?)?;
-    directory.write(names::COVERAGE, &table::whole(coverage, &directory.path(names::COVERAGE))?)?;
-    if !tracefile.is_empty() {
-        directory.write(names::TRACEFILE, tracefile.as_bytes())?;
+impl Recorder {
+    /// Writes the result set: scripts by file name, the front, the archive as a table and as LCOV
+    /// has it (not where no lines were counted), the summary (last: where it is, all is).
+    pub(crate) fn result(
+        &self,
+        population: &BTreeMap<String, String>,
+        front: &[FrontRow],
+        coverage: &[CoverageRow],
+        tracefile: &str,
+        summary: &Summary,
+    ) -> Result<(), RecordError> {
+        let directory = self.directory();
+        replace_population(directory, population)?;
+        directory.write(names::FRONT, &table::whole(front, &directory.path(names::FRONT))?)?;
+        directory
+            .write(names::COVERAGE, &table::whole(coverage, &directory.path(names::COVERAGE))?)?;
+        if !tracefile.is_empty() {
+            directory.write(names::TRACEFILE, tracefile.as_bytes())?;
+        }
+        directory.write_json(names::SUMMARY, summary)
     }
-    directory.write_json(names::SUMMARY, summary)
 }
 
 /// Replaces the scripts of the population. Other files in its folder are kept.

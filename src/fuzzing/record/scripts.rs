@@ -3,7 +3,6 @@
 //! them.
 
 use std::collections::BTreeMap;
-use std::io::Read;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -13,6 +12,7 @@ use super::frame::{self, FrameSpan};
 use super::log::scan;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_solvers::compression::{LEVEL, decompress};
 use msf_solvers::evaluate::evaluation::{BredScript, Origin, ScriptId};
 use msf_support::storage::file::AppendFile;
 use msf_support::storage::{RecordError, names};
@@ -21,8 +21,6 @@ use msf_support::storage::{RecordError, names};
 const FILE: &str = "scripts";
 /// The dialect that spells every operator.
 const DIALECT: Dialect = Dialect::SmtLib26;
-/// zstd's default.
-const COMPRESSION_LEVEL: i32 = 3;
 /// Most bytes that a generation may be unpacked.
 const LARGEST_GENERATION: u64 = 1 << 30;
 
@@ -114,9 +112,7 @@ impl ScriptLog {
         let Some(place) = self.places.get(&generation) else { return Ok(None) };
         let bytes = self.file.read_at(place.offset, place.length)?;
         let records = frame::decode(&bytes).and_then(|(_, body, _)| {
-            let mut json = Vec::new();
-            zstd::Decoder::new(body).ok()?.take(LARGEST_GENERATION).read_to_end(&mut json).ok()?;
-            serde_json::from_slice::<Vec<Record>>(&json).ok()
+            serde_json::from_slice::<Vec<Record>>(&decompress(body, LARGEST_GENERATION)?).ok()
         });
         Ok(records.and_then(|records| {
             records.into_iter().map(|record| record.bred_script(generation)).collect()
@@ -133,8 +129,8 @@ impl ScriptLog {
         let damaged = |error| RecordError::damaged(self.file.path(), error);
         let head = serde_json::to_vec(&Head { generation }).map_err(damaged)?;
         let json = serde_json::to_vec(&records).map_err(damaged)?;
-        let body = zstd::bulk::compress(&json, COMPRESSION_LEVEL)
-            .map_err(RecordError::write(self.file.path()))?;
+        let body =
+            zstd::bulk::compress(&json, LEVEL).map_err(RecordError::write(self.file.path()))?;
         let (offset, bytes) = (self.file.length(), frame::encode(&head, &body));
         self.file.append(&bytes)?;
         self.note(generation, FrameSpan { offset, length: bytes.len() });

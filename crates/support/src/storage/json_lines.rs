@@ -9,6 +9,7 @@ use serde::de::DeserializeOwned;
 
 use super::error::RecordError;
 use super::file::{AppendFile, write_atomically};
+use super::reader::if_there;
 
 /// The type of the values must read this too.
 const SAVED: &str = "\"saved\"";
@@ -16,10 +17,7 @@ const SAVED: &str = "\"saved\"";
 /// The values and the bytes that they take; none if there is no such file. `advice` says what to do
 /// about damage.
 pub fn read<T: DeserializeOwned>(path: &Path, advice: &str) -> Result<(Vec<T>, u64), RecordError> {
-    let bytes = match fs::read(path) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Vec::new(),
-        bytes => bytes.map_err(RecordError::read(path))?,
-    };
+    let bytes = if_there(path, fs::read)?.unwrap_or_default();
     let end_of = |mark: usize| Some(mark + 2 + memchr::memchr(b'\n', &bytes[mark + 1..])?);
     let end = memchr::memmem::rfind_iter(&bytes, &format!("\n{SAVED}")).find_map(end_of);
     let whole = &bytes[..end.unwrap_or(0)];

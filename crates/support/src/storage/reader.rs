@@ -8,19 +8,30 @@ use std::path::Path;
 use serde::de::DeserializeOwned;
 
 use super::error::RecordError;
-use super::table::{Row, whole_lines};
+use super::table::whole_lines;
+
+/// What `read` gives for a file; `None` if that is not there.
+pub fn if_there<'a, T>(
+    path: &'a Path,
+    read: impl FnOnce(&'a Path) -> std::io::Result<T>,
+) -> Result<Option<T>, RecordError> {
+    match read(path) {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
+        content => content.map(Some).map_err(RecordError::read(path)),
+    }
+}
 
 /// The rows of a table, by the names of its columns. A last line without its newline, which is
 /// being written or was torn by a kill, is left out; a table that is not there has no rows.
 ///
 /// # Errors
 /// [`RecordError::Read`]; [`RecordError::Damaged`] if a whole row is not of this type.
-pub fn read_rows<R: Row + DeserializeOwned>(path: &Path) -> Result<Vec<R>, RecordError> {
+pub fn read_rows<R: DeserializeOwned>(path: &Path) -> Result<Vec<R>, RecordError> {
     each_row(path)?.collect()
 }
 
 /// The rows of a table before the first one that is damaged: those that a resumed run keeps.
-pub fn read_sound_rows<R: Row + DeserializeOwned>(path: &Path) -> Result<Vec<R>, RecordError> {
+pub fn read_sound_rows<R: DeserializeOwned>(path: &Path) -> Result<Vec<R>, RecordError> {
     Ok(rows(path)?.map_while(Result::ok).collect())
 }
 
@@ -44,10 +55,7 @@ fn rows<R: DeserializeOwned>(
         let whole = whole_lines(file.metadata()?.len(), part)?;
         Ok(file.take(whole))
     };
-    let content = match fs::File::open(path).and_then(content) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => None,
-        content => Some(content.map_err(RecordError::read(path))?),
-    };
+    let content = if_there(path, |path| fs::File::open(path).and_then(content))?;
     Ok(content.into_iter().flat_map(|content| {
         csv::ReaderBuilder::new().flexible(true).from_reader(content).into_deserialize()
     }))
@@ -62,11 +70,8 @@ const TAIL: u64 = 1 << 16;
 ///
 /// # Errors
 /// [`RecordError::Read`]; [`RecordError::Damaged`] if the row is not of this type.
-pub fn read_last_row<R: Row + DeserializeOwned>(path: &Path) -> Result<Option<R>, RecordError> {
-    let mut file = match fs::File::open(path) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
-        file => file.map_err(RecordError::read(path))?,
-    };
+pub fn read_last_row<R: DeserializeOwned>(path: &Path) -> Result<Option<R>, RecordError> {
+    let Some(mut file) = if_there(path, fs::File::open)? else { return Ok(None) };
     let mut read = || {
         let length = file.metadata()?.len();
         let mut head = Vec::new();
@@ -95,13 +100,7 @@ pub fn read_last_row<R: Row + DeserializeOwned>(path: &Path) -> Result<Option<R>
 /// # Errors
 /// [`RecordError::Read`]; [`RecordError::Damaged`] if it holds something else.
 pub fn read_json<T: DeserializeOwned>(path: &Path) -> Result<Option<T>, RecordError> {
-    match fs::read(path) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
-        json => {
-            let json = json.map_err(RecordError::read(path))?;
-            serde_json::from_slice(&json)
-                .map(Some)
-                .map_err(|error| RecordError::damaged(path, error))
-        }
-    }
+    let Some(json) = if_there(path, fs::read)? else { return Ok(None) };
+
+    serde_json::from_slice(&json).map(Some).map_err(|error| RecordError::damaged(path, error))
 }

@@ -4,15 +4,44 @@ use std::marker::PhantomData;
 use std::path::Path;
 
 use serde::Serialize;
-use serde::de::DeserializeOwned;
+use serde::de::{self, DeserializeOwned, Deserializer, Visitor};
 
 use super::error::RecordError;
 use super::file::AppendFile;
 
-/// A row of a table, with the names of its columns in the order of its fields.
-pub trait Row: Serialize {
-    /// The header line.
-    const COLUMNS: &'static [&'static str];
+/// The columns of a table with rows of this struct: the names of its fields, in their order. The
+/// `csv` crate can only name them once it has a row.
+pub fn columns<R: DeserializeOwned>() -> &'static [&'static str] {
+    let mut fields: &[&str] = &[];
+    R::deserialize(FieldNames(&mut fields)).ok();
+
+    fields
+}
+
+/// Notes the fields that a struct asks for, and gives it no values.
+struct FieldNames<'a>(&'a mut &'static [&'static str]);
+
+impl<'de> Deserializer<'de> for FieldNames<'_> {
+    type Error = de::value::Error;
+
+    fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, Self::Error> {
+        Err(de::Error::custom("there are no values"))
+    }
+
+    fn deserialize_struct<V: Visitor<'de>>(
+        self,
+        _: &'static str,
+        fields: &'static [&'static str],
+        visitor: V,
+    ) -> Result<V::Value, Self::Error> {
+        *self.0 = fields;
+        self.deserialize_any(visitor)
+    }
+
+    serde::forward_to_deserialize_any! {
+        bool i8 i16 i32 i64 u8 u16 u32 u64 f32 f64 char str string bytes byte_buf option unit
+        unit_struct newtype_struct seq tuple tuple_struct map enum identifier ignored_any
+    }
 }
 
 /// A growing CSV file with rows of one type.
@@ -22,7 +51,7 @@ pub struct Table<R> {
     rows: PhantomData<fn(R)>,
 }
 
-impl<R: Row> Table<R> {
+impl<R: Serialize + DeserializeOwned> Table<R> {
     /// Opens the table, or makes one with a header. A last line without its newline is what a
     /// killed process left of a row, and is cut off.
     ///
@@ -40,7 +69,7 @@ impl<R: Row> Table<R> {
             file.truncate(whole)?;
         }
         if whole == 0 {
-            file.append(([R::COLUMNS, further].concat().join(",") + "\n").as_bytes())?;
+            file.append(([columns::<R>(), further].concat().join(",") + "\n").as_bytes())?;
         }
         Ok(Table { file, rows: PhantomData })
     }
@@ -68,10 +97,7 @@ impl<R: Row> Table<R> {
 
     /// Keeps the rows for which `keep` says so, up to the first for which it does not; answers how
     /// many are left.
-    pub fn keep_while(&mut self, keep: impl Fn(&R) -> bool) -> Result<u64, RecordError>
-    where
-        R: DeserializeOwned,
-    {
+    pub fn keep_while(&mut self, keep: impl Fn(&R) -> bool) -> Result<u64, RecordError> {
         let content =
             std::fs::File::open(self.file.path()).map_err(RecordError::read(self.file.path()))?;
         let mut reader = csv::Reader::from_reader(content);
@@ -116,8 +142,11 @@ pub(crate) fn whole_lines<E>(
 }
 
 /// Writes a whole table.
-pub fn whole<R: Row>(rows: &[R], path: &Path) -> Result<Vec<u8>, RecordError> {
-    let mut bytes = (R::COLUMNS.join(",") + "\n").into_bytes();
+pub fn whole<R: Serialize + DeserializeOwned>(
+    rows: &[R],
+    path: &Path,
+) -> Result<Vec<u8>, RecordError> {
+    let mut bytes = (columns::<R>().join(",") + "\n").into_bytes();
     bytes.extend(lines(rows, path)?);
     Ok(bytes)
 }
@@ -139,10 +168,6 @@ mod tests {
     struct Pair {
         id: u32,
         text: String,
-    }
-
-    impl Row for Pair {
-        const COLUMNS: &'static [&'static str] = &["id", "text"];
     }
 
     fn pair(id: u32, text: &str) -> Pair {

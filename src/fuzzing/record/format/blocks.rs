@@ -2,8 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use msf_support::storage::Row;
-
 /// What a run has reached by the end of a generation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct BlocksRow {
@@ -16,11 +14,6 @@ pub(crate) struct BlocksRow {
     pub(crate) corpus: u64,
 }
 
-impl Row for BlocksRow {
-    const COLUMNS: &'static [&'static str] =
-        &["generation", "blocks", "functions", "changed_functions", "corpus"];
-}
-
 /// A function of the target that the reference lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ChangedRow {
@@ -28,8 +21,4 @@ pub(crate) struct ChangedRow {
     /// Hexadecimal.
     pub(crate) address: String,
     pub(crate) reached: bool,
-}
-
-impl Row for ChangedRow {
-    const COLUMNS: &'static [&'static str] = &["function", "address", "reached"];
 }

@@ -2,15 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use msf_support::storage::Row;
-
 /// A moment in which a run began, or its number of defects changed. Two may turn out to be one.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct ConfirmedRow {
     pub(crate) elapsed_seconds: f64,
     pub(crate) defects: usize,
-}
-
-impl Row for ConfirmedRow {
-    const COLUMNS: &'static [&'static str] = &["elapsed_seconds", "defects"];
 }

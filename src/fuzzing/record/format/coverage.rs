@@ -5,7 +5,6 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use msf_solvers::coverage::{CoverageMap, LineSlot};
-use msf_support::storage::Row;
 
 /// One line of the archive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -14,10 +13,6 @@ pub(crate) struct CoverageRow {
     pub line: u32,
     /// The most that any run executed it.
     pub count: u64,
-}
-
-impl Row for CoverageRow {
-    const COLUMNS: &'static [&'static str] = &["file", "line", "count"];
 }
 
 /// Which line each slot is: all that recorded counts need of the instrumented build.
@@ -57,21 +52,13 @@ impl LineTable {
 
 impl From<&CoverageMap> for LineTable {
     fn from(map: &CoverageMap) -> Self {
-        let mut files = vec![String::new(); map.files()];
-        let mut line_of_slot = Vec::with_capacity(map.slots());
-        for slot in (0..map.slots() as u32).map(LineSlot::new) {
-            let (file, line) = map.location(slot);
-            let name = &mut files[map.file_index(slot) as usize];
-            if name.is_empty() {
-                file.clone_into(name);
-            }
-            line_of_slot.push(line);
-        }
+        let slots = (0..map.slots() as u32).map(LineSlot::new);
+
         LineTable {
             fingerprint: map.fingerprint(),
-            files,
+            files: map.file_names().to_vec(),
             file_of_slot: map.file_of_slot(),
-            line_of_slot,
+            line_of_slot: slots.map(|slot| map.location(slot).1).collect(),
         }
     }
 }

@@ -3,7 +3,6 @@
 use serde::{Deserialize, Serialize};
 
 use msf_solvers::evaluate::evaluation::Evaluated;
-use msf_support::storage::Row;
 
 /// How the search ranked a script when it first saw it.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -47,35 +46,6 @@ pub(crate) struct EvaluationRow {
     pub fingerprint: String,
     pub seed_file: String,
     pub charged_seconds: Option<f64>,
-}
-
-impl Row for EvaluationRow {
-    const COLUMNS: &'static [&'static str] = &[
-        "id",
-        "generation",
-        "slot",
-        "origin",
-        "operator",
-        "parents",
-        "target_result",
-        "target_seconds",
-        "reference_result",
-        "reference_seconds",
-        "t_score",
-        "coverage_score",
-        "lines_covered",
-        "complexity",
-        "bytes",
-        "trace_lines",
-        "rank",
-        "crowding",
-        "valid",
-        "survives",
-        "solver_seconds",
-        "fingerprint",
-        "seed_file",
-        "charged_seconds",
-    ];
 }
 
 impl EvaluationRow {

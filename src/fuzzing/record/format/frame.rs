@@ -19,35 +19,17 @@ pub(crate) struct Spent {
     pub confirm_seconds: f64,
 }
 
-/// A timed run.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct TimedRecord {
+/// A timed run under its stored keys.
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Timed")]
+struct TimedRecord {
     answer: Answer,
-    cpu: f64,
-    wall: f64,
-    memory: u64,
-}
-
-impl From<&Timed> for TimedRecord {
-    fn from(timed: &Timed) -> Self {
-        TimedRecord {
-            answer: timed.answer.clone(),
-            cpu: timed.cpu_seconds,
-            wall: timed.wall_seconds,
-            memory: timed.peak_memory_bytes,
-        }
-    }
-}
-
-impl From<TimedRecord> for Timed {
-    fn from(record: TimedRecord) -> Self {
-        Timed {
-            answer: record.answer,
-            cpu_seconds: record.cpu,
-            wall_seconds: record.wall,
-            peak_memory_bytes: record.memory,
-        }
-    }
+    #[serde(rename = "cpu")]
+    cpu_seconds: f64,
+    #[serde(rename = "wall")]
+    wall_seconds: f64,
+    #[serde(rename = "memory")]
+    peak_memory_bytes: u64,
 }
 
 /// An evaluation; the frame's body holds the line counts.
@@ -57,8 +39,10 @@ pub(crate) struct ObservationHead {
     pub generation: u32,
     /// Hexadecimal: the key under which a replay looks it up.
     pub fingerprint: String,
-    pub target: TimedRecord,
-    pub reference: TimedRecord,
+    #[serde(with = "TimedRecord")]
+    pub target: Timed,
+    #[serde(with = "TimedRecord")]
+    pub reference: Timed,
     pub solver_seconds: f64,
     pub has_coverage: bool,
     pub trace_lines: Option<u64>,
@@ -72,8 +56,8 @@ impl ObservationHead {
             id: evaluated.bred.id.0,
             generation: evaluated.bred.generation,
             fingerprint: format!("{:032x}", evaluated.bred.fingerprint),
-            target: TimedRecord::from(&observation.target),
-            reference: TimedRecord::from(&observation.reference),
+            target: observation.target.clone(),
+            reference: observation.reference.clone(),
             solver_seconds: observation.solver_seconds,
             has_coverage: observation.coverage.is_some(),
             trace_lines,

@@ -2,8 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use msf_support::storage::Row;
-
 /// One member of the Pareto front.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct FrontRow {
@@ -21,22 +19,4 @@ pub(crate) struct FrontRow {
     pub lines_covered: Option<u64>,
     pub complexity: u64,
     pub crowding: Option<f64>,
-}
-
-impl Row for FrontRow {
-    const COLUMNS: &'static [&'static str] = &[
-        "id",
-        "generation",
-        "slot",
-        "file",
-        "target_result",
-        "target_seconds",
-        "reference_result",
-        "reference_seconds",
-        "t_score",
-        "coverage_score",
-        "lines_covered",
-        "complexity",
-        "crowding",
-    ];
 }

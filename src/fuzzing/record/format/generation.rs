@@ -3,8 +3,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use msf_support::storage::Row;
-
 /// One generation, after survival. Means are over the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct GenerationRow {
@@ -41,30 +39,4 @@ pub(crate) struct GenerationRow {
     /// CPU seconds of these runs that the search pays for.
     #[serde(default)]
     pub charged_seconds: f64,
-}
-
-impl Row for GenerationRow {
-    const COLUMNS: &'static [&'static str] = &[
-        "generation",
-        "evaluations",
-        "invalid",
-        "total_evaluations",
-        "population",
-        "fronts",
-        "front_size",
-        "newcomers",
-        "mean_t_score",
-        "max_t_score",
-        "mean_target_seconds",
-        "mean_complexity",
-        "min_complexity",
-        "mean_lines",
-        "total_lines",
-        "mean_crowding",
-        "hypervolume",
-        "timeouts",
-        "candidates",
-        "solver_seconds",
-        "charged_seconds",
-    ];
 }

@@ -2,14 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use msf_support::storage::Row;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct PopulationRow {
     pub(crate) generation: u32,
     pub(crate) id: u32,
-}
-
-impl Row for PopulationRow {
-    const COLUMNS: &'static [&'static str] = &["generation", "id"];
 }

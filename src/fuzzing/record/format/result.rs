@@ -3,7 +3,6 @@
 use serde::{Deserialize, Serialize};
 
 use msf_solvers::evaluate::evaluation::Timed;
-use msf_support::storage::Row;
 
 /// Both solvers on one member of the result set. Times are CPU seconds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -16,19 +15,6 @@ pub(crate) struct ResultRow {
     pub reference_result: String,
     pub reference_seconds: f64,
     pub reference_memory_bytes: u64,
-}
-
-impl Row for ResultRow {
-    const COLUMNS: &'static [&'static str] = &[
-        "id",
-        "limit_seconds",
-        "target_result",
-        "target_seconds",
-        "target_memory_bytes",
-        "reference_result",
-        "reference_seconds",
-        "reference_memory_bytes",
-    ];
 }
 
 impl ResultRow {

@@ -1,9 +1,6 @@
 //! Similarities as the body of a frame.
 
-use std::io::Read;
-
-/// The level at which zstd compresses similarities: its default.
-const COMPRESSION_LEVEL: i32 = 3;
+use msf_solvers::compression::{LEVEL, decompress};
 
 /// How large similarities may become when they are unpacked: those of all pairs of 4,000
 /// scripts. A few bytes may claim to be terabytes.
@@ -17,17 +14,11 @@ pub(super) fn encode(similarities: impl Iterator<Item = ((u32, u32), f64)>) -> V
         })
         .collect();
     // Compressing into memory cannot fail; were it to, the empty body is refused when it is read.
-    zstd::encode_all(plain.as_slice(), COMPRESSION_LEVEL).unwrap_or_default()
+    zstd::encode_all(plain.as_slice(), LEVEL).unwrap_or_default()
 }
 
 pub(super) fn decode(body: &[u8]) -> Option<Vec<((u32, u32), f64)>> {
-    let mut plain = Vec::new();
-    zstd::Decoder::new(body)
-        .ok()?
-        .take(LARGEST + 1)
-        .read_to_end(&mut plain)
-        .ok()
-        .filter(|&length| length as u64 <= LARGEST)?;
+    let plain = decompress(body, LARGEST)?;
     let (triples, rest) = plain.as_chunks::<16>();
     let number =
         |bytes: &[u8]| bytes.iter().rev().fold(0_u64, |sum, &byte| (sum << 8) | u64::from(byte));
