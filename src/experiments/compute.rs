@@ -1,5 +1,7 @@
 //! Which tables an experiment makes, and of which kind of runs each is.
 
+use std::fmt;
+
 use serde::{Deserialize, Serialize};
 
 /// Experiments of searches, in complaints.
@@ -58,24 +60,11 @@ impl Compute {
             _ => SEARCHES,
         }
     }
+}
 
-    /// Its name, as a specification has it.
-    pub(super) fn name(self) -> &'static str {
-        match self {
-            Compute::Results => "results",
-            Compute::Comparison => "comparison",
-            Compute::Distinct => "distinct",
-            Compute::Relative => "relative",
-            Compute::Solved => "solved",
-            Compute::Fronts => "fronts",
-            Compute::Discovery => "discovery",
-            Compute::Thirds => "thirds",
-            Compute::Iterations => "iterations",
-            Compute::Sizes => "sizes",
-            Compute::Deltas => "deltas",
-            Compute::Rediscovered => "rediscovered",
-            Compute::Answers => "answers",
-            Compute::Coverage => "coverage",
-        }
+/// Its name, as a specification has it.
+impl fmt::Display for Compute {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.serialize(f)
     }
 }

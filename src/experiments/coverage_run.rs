@@ -110,7 +110,7 @@ impl CoverageRun {
     /// How far it is. Seeds take the place of members of a result set.
     pub(crate) fn state(&self) -> Result<TaskState, RecordError> {
         let mut state =
-            TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::waiting() };
+            TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::default() };
         let progress = match self.measured()? {
             Some(measured) => {
                 state.phase = Phase::Finished;

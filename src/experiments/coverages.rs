@@ -88,7 +88,7 @@ pub(crate) struct CoverageConfig {
 impl Coverages {
     /// What is run.
     pub(crate) fn config(&self) -> Result<CoverageConfig, ExperimentError> {
-        let wrong = |reason: &str| ExperimentError::Coverage { reason: reason.to_owned() };
+        let wrong = |reason: &str| ExperimentError::Refused(reason.to_owned());
         let settings = self.settings.clone();
         let config = CoverageConfig {
             solver: settings
@@ -140,9 +140,7 @@ impl Coverages {
                     None => continue,
                 },
             };
-            return Err(ExperimentError::Coverage {
-                reason: format!("arm `{}`: {reason}", arm.name),
-            });
+            return Err(ExperimentError::Arm { arm: arm.name.clone(), reason });
         }
         Ok(())
     }
@@ -166,7 +164,7 @@ impl CoverageConfig {
 mod tests {
     use super::*;
     use crate::experiments::Plan;
-    use crate::experiments::spec::plan_beside_a_seed as read;
+    use crate::experiments::spec::{assert_complaints, plan_beside_a_seed as read};
 
     const SPEC: &str = "title = 'T'\ncompute = ['coverage']\n[coverage]\n\
                         solver = 'z3str3-gcov@4.8.10'\nseeds = ['seed.smt2']\n[scale.small]\n\
@@ -223,51 +221,30 @@ mod tests {
 
     #[test]
     fn what_is_wrong_is_named() {
-        let complaint = |from: &str, to: &str| {
-            assert!(SPEC.contains(from), "{from}");
-            read(&SPEC.replacen(from, to, 1)).unwrap_err().to_string()
-        };
-        assert!(
-            complaint("solver = 'z3str3-gcov@4.8.10'\n", "")
-                .contains("needs an instrumented `solver`")
-        );
-        assert!(complaint("seeds = ['seed.smt2']\n", "").contains("needs `seeds`"));
-        assert!(complaint("'seed.smt2'", "'none.smt2'").contains("there is no seed"));
-        assert!(complaint("mutants = 3", "mutants = 0").contains("`mutants` must be 1 or more"));
-        assert!(complaint("mutants = 3", "mutant = 3").contains("`mutant`"));
-        assert!(
-            complaint("'typefuzz'", "'fuzzsmt'").contains("arm `mutants`: `strategy` must be none")
-        );
-        assert!(complaint("'typefuzz'", "'storm'").contains("arm `mutants`: storm needs a `part`"));
-        assert!(
-            complaint("'typefuzz'", "'storm'\npart = 0")
-                .contains("arm `mutants`: storm needs a `part`")
-        );
-        assert!(
-            complaint("'typefuzz'", "'typefuzz'\npart = 1")
-                .contains("arm `mutants`: only storm has a `part`")
+        assert_complaints(
+            SPEC,
+            &[
+                ("solver = 'z3str3-gcov@4.8.10'\n", "", "needs an instrumented `solver`"),
+                ("seeds = ['seed.smt2']\n", "", "needs `seeds`"),
+                ("'seed.smt2'", "'none.smt2'", "there is no seed"),
+                ("mutants = 3", "mutants = 0", "`mutants` must be 1 or more"),
+                ("mutants = 3", "mutant = 3", "`mutant`"),
+                ("'typefuzz'", "'fuzzsmt'", "arm `mutants`: `strategy` must be none"),
+                ("'typefuzz'", "'storm'", "arm `mutants`: storm needs a `part`"),
+                ("'typefuzz'", "'storm'\npart = 0", "arm `mutants`: storm needs a `part`"),
+                ("'typefuzz'", "'typefuzz'\npart = 1", "arm `mutants`: only storm has a `part`"),
+                ("'mutants']", "'none']", "`none`, which is not an arm with a `strategy`"),
+                ("strategy = 'none'\n", "", "arm `seeds`: it needs a `strategy`"),
+                (
+                    "'coverage'",
+                    "'sizes'",
+                    "the table `sizes` is for hunts, but this experiment runs coverage",
+                ),
+                ("repeats = 2", "repeats = 2\nmeasure-limit = '1s'", "are for searches"),
+                ("strategy = 'none'", "strategy = 'none'\nhunt = { depth = 3 }", "are for hunts"),
+                ("[scale.small]", "[hunt]\ndepth = 3\n[scale.small]", "[hunt] and [coverage]"),
+            ],
         );
         assert!(read(&SPEC.replace("'typefuzz'", "'storm'\npart = 2")).is_ok());
-        assert!(
-            complaint("'mutants']", "'none']")
-                .contains("`none`, which is not an arm with a `strategy`")
-        );
-        assert!(
-            complaint("strategy = 'none'\n", "").contains("arm `seeds`: it needs a `strategy`")
-        );
-        assert!(
-            complaint("'coverage'", "'sizes'")
-                .contains("the table `sizes` is for hunts, but this experiment runs coverage")
-        );
-        assert!(
-            complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'")
-                .contains("are for searches")
-        );
-        assert!(
-            complaint("strategy = 'none'", "strategy = 'none'\nhunt = { depth = 3 }")
-                .contains("are for hunts")
-        );
-        let hunting = SPEC.replace("[scale.small]", "[hunt]\ndepth = 3\n[scale.small]");
-        assert!(read(&hunting).unwrap_err().to_string().contains("[hunt] and [coverage]"));
     }
 }

@@ -9,14 +9,6 @@ use msf_support::storage::RecordError;
 /// An experiment that cannot be read, run or tabulated.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ExperimentError {
-    /// A file cannot be read.
-    #[error("cannot read {path}: {source}")]
-    Read {
-        /// The file.
-        path: PathBuf,
-        /// Why not.
-        source: std::io::Error,
-    },
     /// A file is no TOML of our keys.
     #[error("{path}: {source}")]
     Parse {
@@ -53,26 +45,17 @@ pub(crate) enum ExperimentError {
         /// What is wrong.
         source: ConfigError,
     },
-    /// An arm's hunts cannot be.
+    /// An arm's hunts or triage cannot be.
     #[error("arm `{arm}`: {reason}")]
-    Hunt {
+    Arm {
         /// The arm.
         arm: String,
         /// What is wrong.
         reason: String,
     },
-    /// The runs of an experiment of coverage cannot be.
-    #[error("{reason}")]
-    Coverage {
-        /// What is wrong.
-        reason: String,
-    },
-    /// The runs of an experiment with plants or reports cannot be.
-    #[error("{reason}")]
-    Planted {
-        /// What is wrong.
-        reason: String,
-    },
+    /// The runs of an experiment of coverage, plants or reports cannot be.
+    #[error("{0}")]
+    Refused(String),
     /// What a run covered is not of the seeds, or the build of the solver, of the runs before it.
     #[error(
         "{path} used different seeds or a different solver build than the earlier runs: run the \
@@ -81,14 +64,6 @@ pub(crate) enum ExperimentError {
     Mixed {
         /// The run.
         path: PathBuf,
-    },
-    /// An arm's triage cannot be.
-    #[error("arm `{arm}`: {reason}")]
-    Triage {
-        /// The arm.
-        arm: String,
-        /// What is wrong.
-        reason: String,
     },
     /// An arm's runs would not end.
     #[error(
@@ -193,7 +168,7 @@ pub(crate) enum ExperimentError {
         /// The folder.
         path: PathBuf,
     },
-    /// A run directory cannot be read or written.
+    /// A file cannot be read or written.
     #[error(transparent)]
     Record(#[from] RecordError),
     /// This program could not be started again for a run.

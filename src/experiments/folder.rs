@@ -67,7 +67,7 @@ impl ExperimentFolder {
             std::io::ErrorKind::NotFound => {
                 ExperimentError::NotAnExperiment { path: root.to_owned() }
             }
-            _ => ExperimentError::Read { path: path.clone(), source },
+            _ => RecordError::read(&path)(source).into(),
         })?;
         let plan = toml::from_str(&text)
             .map_err(|source| ExperimentError::Parse { path, source: Box::new(source) })?;
@@ -167,10 +167,7 @@ mod tests {
     #[test]
     fn many_may_write_one_file_at_once() {
         let root = tempfile::tempdir().unwrap();
-        let plan = "title = 'T'\nreproduces = ''\nbaseline = 'a'\ncompute = []\nscale = 's'\n\
-                    seed = 1\nrepeats = 1\nmeasure-limit = '1s'\narm = [{ name = 'a' }]\n\
-                    [settings]\ngenerations = 1\n";
-        let plan: Plan = toml::from_str(plan).unwrap();
+        let plan = Plan::of_one_arm(1);
         std::thread::scope(|scope| {
             for _ in 0..8 {
                 scope.spawn(|| {

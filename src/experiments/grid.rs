@@ -1,5 +1,7 @@
 //! A sweep: lists of values for settings, of which each combination is an arm.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use serde::{Deserialize, Serialize};
 use toml::{Table, Value};
 
@@ -47,9 +49,10 @@ impl Grid {
 fn make_arm(point: &[(&str, &Value)], hunts: bool) -> Result<Arm, String> {
     let swept: Vec<_> =
         point.iter().map(|&(key, value)| (key.to_owned(), in_words(value))).collect();
-    let words: Vec<String> = swept.iter().map(|(key, value)| format!("{key} {value}")).collect();
-    let label = words.join(", ");
-    let name = words.join(" ").replace(|it: char| !it.is_ascii_alphanumeric() && it != '.', "-");
+    let pairs = || swept.iter().map(|(key, value)| (key, value));
+    let label = join_settings(pairs(), ", ");
+    let name = join_settings(pairs(), " ")
+        .replace(|it: char| !it.is_ascii_alphanumeric() && it != '.', "-");
 
     let lines: Vec<String> = point.iter().map(|(key, value)| format!("{key} = {value}")).collect();
     let text = lines.join("\n");
@@ -61,6 +64,21 @@ fn make_arm(point: &[(&str, &Value)], hunts: bool) -> Result<Arm, String> {
     } else {
         Arm { settings: toml::from_str(&text).map_err(refuse)?, label: Some(label), ..arm }
     })
+}
+
+/// Such as `mutation 0.5, population 40`.
+pub(crate) fn join_settings<'a>(
+    settings: impl Iterator<Item = (&'a String, &'a String)>,
+    separator: &str,
+) -> String {
+    settings.map(|(key, value)| format!("{key} {value}")).collect::<Vec<_>>().join(separator)
+}
+
+/// The settings that any of the arms has swept.
+pub(crate) fn swept_keys<'a>(
+    arms: impl Iterator<Item = &'a BTreeMap<String, String>>,
+) -> BTreeSet<&'a String> {
+    arms.flat_map(BTreeMap::keys).collect()
 }
 
 /// The values of a table and of those in it, with keys such as `confirm.limit`.

@@ -121,7 +121,7 @@ impl HuntRun {
         defect: Option<&Defect>,
     ) -> Result<TaskState, RecordError> {
         let mut state =
-            TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::waiting() };
+            TaskState { running: RunDirectory::is_in_use(&self.root), ..TaskState::default() };
         let Some(outcome) = self.outcome()? else {
             if state.running {
                 state.phase = Phase::Searching;
@@ -133,21 +133,20 @@ impl HuntRun {
         state.solver_seconds = outcome.tally.solver_seconds + outcome.tally.minimising_seconds;
         let found = defect.is_some_and(|defect| outcome.first(defect.kind).is_some());
         state.phase = Phase::Finished;
-        if defect.is_some_and(|defect| defect.fixed.is_some()) {
-            let asked = self.rediscovery()?;
-            state.measured = (usize::from(asked.is_some()), 1);
-            match asked {
-                Some(asked) => state.solver_seconds += asked.cpu_seconds,
+
+        // Each step after the hunt has its CPU seconds once it is done.
+        let mut count_step = |seconds: Option<f64>| {
+            state.measured = (usize::from(seconds.is_some()), 1);
+            match seconds {
+                Some(seconds) => state.solver_seconds += seconds,
                 None => state.phase = Phase::Measuring,
             }
+        };
+        if defect.is_some_and(|defect| defect.fixed.is_some()) {
+            count_step(self.rediscovery()?.map(|asked| asked.cpu_seconds));
         }
         if external && found {
-            let reduced = self.external_outcome()?;
-            state.measured = (usize::from(reduced.is_some()), 1);
-            match reduced {
-                Some(reduced) => state.solver_seconds += reduced.cpu_seconds,
-                None => state.phase = Phase::Measuring,
-            }
+            count_step(self.external_outcome()?.map(|reduced| reduced.cpu_seconds));
         }
         Ok(state)
     }
@@ -178,9 +177,7 @@ impl HuntRun {
         };
         Ok(Some((before, after)))
     }
-}
 
-impl HuntRun {
     /// What tells the bug class of the script that shows `defect`: of a crash its message, of a
     /// wrong answer the operators that the smallest form has, connectives aside. `None` if nothing
     /// was found.

@@ -126,7 +126,7 @@ pub(crate) struct HuntSettings {
 
 /// A command: one text, which is split at white space, or a list of words, which is not.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(from = "Written", into = "Vec<String>")]
+#[serde(from = "Written")]
 pub struct Words(Vec<String>);
 
 #[derive(Deserialize)]
@@ -142,12 +142,6 @@ impl From<Written> for Words {
             Written::Text(text) => Words(text.split_whitespace().map(str::to_owned).collect()),
             Written::Words(words) => Words(words),
         }
-    }
-}
-
-impl From<Words> for Vec<String> {
-    fn from(words: Words) -> Self {
-        words.0
     }
 }
 
@@ -238,7 +232,7 @@ impl Hunts {
     /// How the runs of an arm hunt.
     pub(crate) fn config_of(&self, arm: &Arm) -> Result<HuntConfig, ExperimentError> {
         resolved(self.settings_of(arm))
-            .map_err(|reason| ExperimentError::Hunt { arm: arm.name.clone(), reason })
+            .map_err(|reason| ExperimentError::Arm { arm: arm.name.clone(), reason })
     }
 
     /// Checks the arms together with the defects.
@@ -246,7 +240,7 @@ impl Hunts {
         for arm in arms {
             let config = self.config_of(arm)?;
             let wrong =
-                |reason: String| Err(ExperimentError::Hunt { arm: arm.name.clone(), reason });
+                |reason: String| Err(ExperimentError::Arm { arm: arm.name.clone(), reason });
             let (is_fresh, compares) =
                 (config.strategy == StrategyName::Fuzzsmt, self.defects.is_empty());
             if compares == config.solvers.is_empty() || compares && !is_fresh {
@@ -309,7 +303,7 @@ fn resolved(settings: HuntSettings) -> Result<HuntConfig, String> {
         (Some(_), Some(_)) => {
             return Err("`minimise-with` and `reduce-by`: give only one of them".into());
         }
-        (Some(command), None) => Some(ReducerChoice::Command(Vec::from(command))),
+        (Some(Words(words)), None) => Some(ReducerChoice::Command(words)),
         (None, strategy) => strategy.map(ReducerChoice::Strategy),
     };
     let preset = settings.generator.as_deref().map_or(Some(&PRESETS[0]), Preset::named);

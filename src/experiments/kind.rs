@@ -8,11 +8,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use super::plan_file::PlanFile;
-use super::tables::Tables;
+use super::tables::{Choice, Tables};
 use super::task::{Jobs, TaskRun};
 use super::{
-    Adjustments, Arm, Defect, ExperimentError, ExperimentFolder, Plan, Spec, Task, TaskState,
-    folder, names,
+    Adjustments, Arm, Defect, ExperimentError, ExperimentFolder, Plan, Task, TaskState, folder,
+    names,
 };
 
 /// One kind of experiment, with the settings that all its runs share. [`PlanFile::kind`] chooses
@@ -34,11 +34,6 @@ pub(crate) trait ExperimentKind: Any + Debug + Send + Sync + RefUnwindSafe {
     /// Each arm has runs for each of these, if there are any.
     fn defects(&self) -> &[Defect] {
         &[]
-    }
-
-    /// Checks that a specification has all that this kind needs, and nothing of another kind.
-    fn check_spec(&self, _spec: &Spec) -> Result<(), String> {
-        Ok(())
     }
 
     /// Checks that every arm can be run.
@@ -91,7 +86,8 @@ pub(crate) trait ExperimentKind: Any + Debug + Send + Sync + RefUnwindSafe {
     fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()>;
 
     /// The tables of the finished runs.
-    fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError>;
+    fn tables(&self, folder: &ExperimentFolder, choice: &Choice)
+    -> Result<Tables, ExperimentError>;
 }
 
 /// The CPU seconds of solvers that the phases of a run are expected to take.

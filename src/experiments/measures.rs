@@ -2,17 +2,17 @@
 
 use std::path::Path;
 
-use super::ExperimentError;
 use super::statistics::convergence;
 use super::triage::Triaged;
+use super::{Census, ExperimentError};
 use crate::defects::oracle::candidate::is_quick_as_recorded;
-use crate::fuzzing::record::format::{GenerationRow, ResultRow, Summary};
+use crate::fuzzing::record::format::{GenerationRow, ResultRow};
 use crate::fuzzing::record::read_summary;
-use msf_solvers::evaluate::runtime::ran_out_as_recorded;
+use msf_solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
 use msf_support::storage::{RecordError, names, read_rows};
 
 /// What one run came to. Means are over the result set.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct RunMeasures {
     /// Lines of the target that any script of the run ran (the paper's `Tot_lines`); none without
     /// an instrumented target.
@@ -50,6 +50,8 @@ pub(crate) struct RunMeasures {
     pub core_seconds: f64,
     /// What the triage came to; none if there was none.
     pub triaged: Option<Triaged>,
+    /// Likewise the census.
+    pub census: Option<Census>,
 }
 
 impl RunMeasures {
@@ -59,23 +61,7 @@ impl RunMeasures {
             .ok_or(RecordError::NotARun { path: root.to_owned(), missing: names::SUMMARY })?;
         let results: Vec<ResultRow> = read_rows(&root.join(names::RESULT_SET))?;
         let generations: Vec<GenerationRow> = read_rows(&root.join(names::GENERATIONS))?;
-        Ok(RunMeasures {
-            triaged: Triaged::read(root)?,
-            ..Self::of(&summary, &results, &generations)
-        })
-    }
 
-    /// Distinct defects that the triage confirmed.
-    pub(crate) fn distinct(&self) -> f64 {
-        self.triaged.map_or(0.0, |triaged| triaged.distinct as f64)
-    }
-
-    /// CPU seconds of solvers that search and triage were charged with.
-    pub(crate) fn all_seconds(&self) -> f64 {
-        self.charged_seconds + self.triaged.map_or(0.0, |triaged| triaged.solver_seconds)
-    }
-
-    fn of(summary: &Summary, results: &[ResultRow], generations: &[GenerationRow]) -> Self {
         let slow = |row: &&ResultRow| {
             ran_out_as_recorded(&row.target_result, row.target_seconds, row.limit_seconds)
         };
@@ -84,8 +70,7 @@ impl RunMeasures {
         };
         let solved_within = |seconds: f64| {
             let is_solved = |row: &&ResultRow| {
-                ["sat", "unsat"].contains(&row.target_result.as_str())
-                    && row.target_seconds <= seconds
+                is_solved_as_recorded(&row.target_result) && row.target_seconds <= seconds
             };
             let solved = results.iter().filter(is_solved).count();
             if results.is_empty() { 0.0 } else { 100.0 * solved as f64 / results.len() as f64 }
@@ -95,7 +80,8 @@ impl RunMeasures {
                 generations.iter().map(|row| (moment(row), row.mean_t_score)).collect();
             convergence(&points).unwrap_or(0.0)
         };
-        RunMeasures {
+
+        Ok(RunMeasures {
             total_lines: summary.total_lines.map(|lines| lines as f64),
             mean_lines: summary.mean_lines,
             mean_t_score: summary.mean_t_score,
@@ -111,7 +97,18 @@ impl RunMeasures {
             solved_in_a_second: solved_within(1.0),
             solved: solved_within(f64::INFINITY),
             core_seconds: summary.total_core_seconds,
-            triaged: None,
-        }
+            triaged: Triaged::read(root)?,
+            census: Census::read(root)?,
+        })
+    }
+
+    /// Distinct defects that the triage confirmed.
+    pub(crate) fn distinct(&self) -> f64 {
+        self.triaged.map_or(0.0, |triaged| triaged.distinct as f64)
+    }
+
+    /// CPU seconds of solvers that search and triage were charged with.
+    pub(crate) fn all_seconds(&self) -> f64 {
+        self.charged_seconds + self.triaged.map_or(0.0, |triaged| triaged.solver_seconds)
     }
 }

@@ -108,9 +108,8 @@ mod tests {
     /// Of each run: the part that is done, whether a process works on it, and CPU seconds of
     /// solvers; 100 were planned.
     fn left(plan: &Plan, runs: [(f64, bool, f64); 3]) -> Option<f64> {
-        let nothing = TaskState::of(Path::new("/nonexistent"), Duration::ZERO, false).unwrap();
         let standing = |(task, (fraction, running, solver_seconds))| {
-            let state = TaskState { running, solver_seconds, ..nothing };
+            let state = TaskState { running, solver_seconds, ..TaskState::default() };
             Standing { task, state, fraction, planned_seconds: 100.0 }
         };
         let overview =
@@ -118,16 +117,9 @@ mod tests {
         overview.left().map(|left| left.as_secs_f64())
     }
 
-    fn plan_three_runs() -> Plan {
-        let plan = "title = ''\nreproduces = ''\nbaseline = 'a'\ncompute = []\nscale = 's'\n\
-                    seed = 1\nrepeats = 3\nmeasure-limit = '1s'\nsettings = {}\n\
-                    arm = [{ name = 'a' }]";
-        toml::from_str(plan).unwrap()
-    }
-
     #[test]
     fn a_finished_run_is_read_again_until_its_process_has_ended() {
-        let folder = ExperimentFolder::with_plan(Path::new("/nonexistent"), plan_three_runs());
+        let folder = ExperimentFolder::with_plan(Path::new("/nonexistent"), Plan::of_one_arm(3));
         let mut earlier = Overview::read(&folder).unwrap();
         earlier.tasks[0].state.phase = Phase::Finished;
         earlier.tasks[1].state.phase = Phase::Finished;
@@ -140,31 +132,16 @@ mod tests {
 
     #[test]
     fn the_time_left_is_that_of_what_is_done_so_far() {
-        let plan = plan_three_runs();
+        let plan = Plan::of_one_arm(3);
+        let (waiting, finished) = ((0.0, false, 0.0), (1.0, false, 100.0));
         // 200 of 300 are left, which took 1.5 times as long as planned, for two processes.
-        assert_eq!(
-            left(&plan, [(0.5, true, 70.0), (0.5, true, 80.0), (0.0, false, 0.0)]),
-            Some(150.0)
-        );
+        assert_eq!(left(&plan, [(0.5, true, 70.0), (0.5, true, 80.0), waiting]), Some(150.0));
         // One run is left, of which half is done.
-        assert_eq!(
-            left(&plan, [(1.0, false, 100.0), (1.0, false, 100.0), (0.5, true, 50.0)]),
-            Some(50.0)
-        );
-        assert_eq!(
-            left(&plan, [(0.9, true, 90.0), (0.9, true, 90.0), (0.0, true, 0.0)]),
-            Some(100.0),
-            "the longest"
-        );
-        assert_eq!(
-            left(&plan, [(0.5, false, 50.0), (0.0, false, 0.0), (0.0, false, 0.0)]),
-            None,
-            "nobody works"
-        );
-        assert_eq!(
-            left(&plan, [(0.0, true, 5.0), (0.0, false, 0.0), (0.0, false, 0.0)]),
-            None,
-            "nothing is done"
-        );
+        assert_eq!(left(&plan, [finished, finished, (0.5, true, 50.0)]), Some(50.0));
+
+        let late = (0.9, true, 90.0);
+        assert_eq!(left(&plan, [late, late, (0.0, true, 0.0)]), Some(100.0), "the longest");
+        assert_eq!(left(&plan, [(0.5, false, 50.0), waiting, waiting]), None, "nobody works");
+        assert_eq!(left(&plan, [(0.0, true, 5.0), waiting, waiting]), None, "nothing is done");
     }
 }

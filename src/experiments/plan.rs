@@ -62,27 +62,30 @@ impl PartialEq for Plan {
     }
 }
 
-/// The arm, defect and repeat of each run. All arms have their first repeat before any has its
-/// second, so that an experiment that is stopped early still compares them.
-pub(crate) fn order<A: Copy>(
-    arms: impl Iterator<Item = A> + Clone,
-    defects: &[Defect],
-    repeats: u32,
-) -> impl Iterator<Item = (A, Option<&Defect>, u32)> {
-    let each_defect = move || defects.iter().map(Some).chain(defects.is_empty().then_some(None));
-    let rounds =
-        (1..=repeats).flat_map(move |repeat| each_defect().map(move |defect| (defect, repeat)));
-    rounds.flat_map(move |(defect, repeat)| arms.clone().map(move |arm| (arm, defect, repeat)))
+#[cfg(test)]
+impl Plan {
+    /// Searches with the one arm `a`.
+    pub(super) fn of_one_arm(repeats: u32) -> Plan {
+        let plan = "title = 'T'\nreproduces = ''\nbaseline = 'a'\ncompute = []\nscale = 's'\n\
+                    seed = 1\nrepeats = 1\nmeasure-limit = '1s'\narm = [{ name = 'a' }]\n\
+                    [settings]\ngenerations = 1\n";
+        Plan { repeats, ..toml::from_str(plan).expect("a plan") }
+    }
 }
 
 impl Plan {
+    /// All arms have their first repeat before any has its second, so that an experiment that is
+    /// stopped early still compares them.
     pub(crate) fn tasks(&self) -> impl Iterator<Item = Task<'_>> {
+        let defects = self.kind.defects();
+        let defects = defects.iter().map(Some).chain(defects.is_empty().then_some(None));
         // A union has no runs of its own.
-        let order = order(
-            self.arms.iter().filter(|arm| arm.union.is_empty()),
-            self.kind.defects(),
-            self.repeats,
-        );
+        let arms = self.arms.iter().filter(|arm| arm.union.is_empty());
+
+        let rounds =
+            (1..=self.repeats).flat_map(move |repeat| defects.clone().map(move |it| (it, repeat)));
+        let order =
+            rounds.flat_map(move |(it, repeat)| arms.clone().map(move |arm| (arm, it, repeat)));
         order.enumerate().map(|(index, (arm, defect, repeat))| Task { index, arm, defect, repeat })
     }
 

@@ -72,7 +72,7 @@ impl PlanFile {
     }
 
     /// The kind of experiment that the keys describe.
-    pub(super) fn kind(&self) -> Arc<dyn ExperimentKind> {
+    fn kind(&self) -> Arc<dyn ExperimentKind> {
         if let Some(planted) = self.planted.clone() {
             Arc::new(planted)
         } else if let Some(reported) = self.reported.clone() {

@@ -19,6 +19,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::ExperimentError::Refused;
 use super::plan_file::PlanFile;
 use super::spec::{Document, scale_named};
 use super::{Arm, ExperimentError};
@@ -139,10 +140,6 @@ pub(crate) fn search_name(search: &str) -> String {
     search.replace(|c: char| !c.is_alphanumeric(), "-")
 }
 
-fn refusal(reason: String) -> ExperimentError {
-    ExperimentError::Planted { reason }
-}
-
 impl Planted {
     /// Each plant alone, then all plants of each generator together.
     fn sets(&self) -> Vec<PlantSet> {
@@ -164,11 +161,11 @@ impl Planted {
         if let Some((_, name)) =
             sets.iter().enumerate().find(|(place, name)| sets[..*place].contains(name))
         {
-            return Err(refusal(format!("two planted causes are called {name}: remove one")));
+            return Err(Refused(format!("two planted causes are called {name}: remove one")));
         }
         if self.reference.is_none() && !names.is_empty() {
             if let Some(name) = names.iter().find(|name| !sets.contains(name)) {
-                return Err(refusal(format!(
+                return Err(Refused(format!(
                     "there is no arm {name}; choose among {}",
                     sets.join(", ")
                 )));
@@ -204,7 +201,7 @@ impl Planted {
     fn set_of(&self, arm: &Arm) -> Result<PlantSet, ExperimentError> {
         let (name, _) = self.parts(arm);
         let set = self.sets().into_iter().find(|set| set.name == name);
-        set.ok_or_else(|| refusal(format!("the arm {name} has no planted cause")))
+        set.ok_or_else(|| Refused(format!("the arm {name} has no planted cause")))
     }
 
     fn begun(&self, seed: u64) -> Begun {

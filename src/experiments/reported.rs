@@ -106,7 +106,7 @@ pub(super) fn keys_at(document: Document<'_>, name: &str) -> Result<PlanFile, Ex
             "the set {set} lacks a report for an arm of the scale {name}: an arm is \
              SOLVER-GOOD-BAD"
         );
-        return Err(ExperimentError::Planted { reason });
+        return Err(ExperimentError::Refused(reason));
     }
     Ok(PlanFile {
         title,

@@ -43,9 +43,9 @@ pub(super) fn state(root: &Path, marks: &[(&str, Phase)]) -> Result<TaskState, E
     let marked = marks.iter().find(|(name, _)| root.join(name).is_file()).map(|(_, phase)| *phase);
     // A search that was stopped begins again.
     let Some(phase) = marked.or(running.then_some(Phase::Searching)) else {
-        return Ok(TaskState::waiting());
+        return Ok(TaskState::default());
     };
-    let mut state = TaskState { phase, running, ..TaskState::waiting() };
+    let mut state = TaskState { phase, running, ..TaskState::default() };
     state.count_generations(&root.join(RUN))?;
     Ok(state)
 }

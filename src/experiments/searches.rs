@@ -11,10 +11,10 @@ use std::time::Duration;
 use super::compute::SEARCHES;
 use super::kind::{Estimate, ExperimentKind};
 use super::plan_file::PlanFile;
-use super::tables::Tables;
+use super::tables::{Choice, Tables};
 use super::task::{Jobs, TaskRun};
 use super::{
-    Adjustments, Arm, CensusSettings, ExperimentError, ExperimentFolder, Phase, Plan, Spec, Task,
+    Adjustments, Arm, CensusSettings, ExperimentError, ExperimentFolder, Phase, Plan, Task,
     TaskState, TriageSettings,
 };
 use crate::fuzzing::config::{ConfirmSettings, RunConfig, RunOptions};
@@ -102,10 +102,6 @@ impl ExperimentKind for Searches {
         Some(&self.baseline)
     }
 
-    fn check_spec(&self, spec: &Spec) -> Result<(), String> {
-        spec.check_searches()
-    }
-
     fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError> {
         for arm in &plan.arms {
             let config = self.config(arm, plan.seed)?;
@@ -124,7 +120,7 @@ impl ExperimentKind for Searches {
                 Some(triage) => triage.check(&stop, config.limit),
                 None => Ok(()),
             };
-            checked.map_err(|reason| ExperimentError::Triage { arm: arm.name.clone(), reason })?;
+            checked.map_err(|reason| ExperimentError::Arm { arm: arm.name.clone(), reason })?;
         }
         Ok(())
     }
@@ -228,7 +224,11 @@ impl ExperimentKind for Searches {
         run::run(self, run)
     }
 
-    fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
-        Tables::of_searches(folder, self)
+    fn tables(
+        &self,
+        folder: &ExperimentFolder,
+        choice: &Choice,
+    ) -> Result<Tables, ExperimentError> {
+        Tables::of_searches(folder, self, choice)
     }
 }

@@ -149,12 +149,9 @@ impl Spec {
     }
 
     /// The keys of the plan at a scale.
-    pub(crate) fn keys_at(&self, scale: &str) -> Result<PlanFile, ExperimentError> {
-        Ok(self.keys(scale, scale_named(&self.scale, scale)?))
-    }
-
-    fn keys(&self, name: &str, scale: &Scale) -> PlanFile {
-        PlanFile {
+    pub(crate) fn keys_at(&self, name: &str) -> Result<PlanFile, ExperimentError> {
+        let scale = scale_named(&self.scale, name)?;
+        Ok(PlanFile {
             title: self.title.clone(),
             reproduces: self.reproduces.clone(),
             baseline: self.baseline.clone(),
@@ -174,7 +171,7 @@ impl Spec {
             reported: None,
             defect: self.defect.clone(),
             arm: self.arm.clone(),
-        }
+        })
     }
 }
 
@@ -196,6 +193,16 @@ pub(super) fn plan_beside_a_seed(text: &str) -> Result<super::Plan, ExperimentEr
     std::fs::write(folder.path().join("seed.smt2"), "").expect("a file");
     std::fs::write(folder.path().join("spec.toml"), text).expect("a file");
     super::Plan::specified(&folder.path().join("spec.toml"), "small")
+}
+
+/// Each case replaces a text of the specification once, and has what the complaint then says.
+#[cfg(test)]
+pub(super) fn assert_complaints(spec: &str, cases: &[(&str, &str, &str)]) {
+    for &(from, to, expected) in cases {
+        assert!(spec.contains(from), "{from}");
+        let said = plan_beside_a_seed(&spec.replacen(from, to, 1)).expect_err(to).to_string();
+        assert!(said.contains(expected), "{to}: {said}");
+    }
 }
 
 #[cfg(test)]

@@ -3,6 +3,8 @@
 use std::path::Path;
 use std::time::Duration;
 
+use serde::Serialize;
+
 use super::ExperimentError;
 use super::triage::Triaged;
 use crate::fuzzing::record::format::{GenerationRow, ResultRow};
@@ -10,9 +12,11 @@ use crate::fuzzing::record::{read_population, read_summary};
 use msf_support::storage::{RunDirectory, names, read_last_row, read_rows};
 
 /// What is done of a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "lowercase")]
 pub(crate) enum Phase {
     /// Nothing yet.
+    #[default]
     Waiting,
     /// The search, or the hunt, is not over.
     Searching,
@@ -25,21 +29,8 @@ pub(crate) enum Phase {
     Finished,
 }
 
-impl Phase {
-    /// The word for it.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Phase::Waiting => "waiting",
-            Phase::Searching => "searching",
-            Phase::Measuring => "measuring",
-            Phase::Triaging => "triaging",
-            Phase::Finished => "finished",
-        }
-    }
-}
-
 /// How far a run is.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct TaskState {
     /// What is done.
     pub phase: Phase,
@@ -59,19 +50,6 @@ pub(crate) struct TaskState {
 }
 
 impl TaskState {
-    /// Nothing is done, and nobody works.
-    pub(super) fn waiting() -> Self {
-        TaskState {
-            phase: Phase::Waiting,
-            running: false,
-            generations: 0,
-            evaluations: 0,
-            charged_seconds: 0.0,
-            solver_seconds: 0.0,
-            measured: (0, 0),
-        }
-    }
-
     /// Reads the state of the run in `root`, whose result set is to be measured at `measure_limit`,
     /// and whose candidates are to be triaged if `triages`.
     pub(crate) fn of(
@@ -80,7 +58,7 @@ impl TaskState {
         triages: bool,
     ) -> Result<Self, ExperimentError> {
         let mut state =
-            TaskState { running: RunDirectory::is_in_use(root), ..TaskState::waiting() };
+            TaskState { running: RunDirectory::is_in_use(root), ..TaskState::default() };
         if !root.join(names::CONFIG).is_file() {
             return Ok(state);
         }

@@ -31,7 +31,7 @@ struct Row {
     #[serde(skip_serializing_if = "Option::is_none")]
     defect: Option<String>,
     repeat: u32,
-    phase: &'static str,
+    phase: Phase,
     running: bool,
     generations: u32,
     evaluations: u64,
@@ -96,8 +96,10 @@ fn time_left(overview: &Overview<'_>) -> Option<String> {
 fn place(standing: &Standing<'_>, entry: &InQueue) -> Option<&'static str> {
     match entry.stage {
         _ if standing.state.phase == Phase::Finished => None,
+        Stage::Pending => Some("pending"),
+        Stage::Requeued => Some("requeued"),
+        Stage::Running => Some("running"),
         Stage::Over => Some("failed"),
-        stage => Some(stage.name()),
     }
 }
 
@@ -110,7 +112,7 @@ fn rows(overview: &Overview<'_>, queue: Option<&Queue>) -> Vec<Row> {
             arm: task.arm.name.clone(),
             defect: task.defect.map(|defect| defect.name.clone()),
             repeat: task.repeat,
-            phase: state.phase.name(),
+            phase: state.phase,
             running: state.running,
             generations: state.generations,
             evaluations: state.evaluations,
@@ -222,13 +224,13 @@ mod tests {
 
     #[test]
     fn the_time_left_stands_below_the_arms() {
-        let plan = "title = ''\nreproduces = ''\nbaseline = 'a'\ncompute = []\nscale = 's'\n\
-                    seed = 1\nrepeats = 2\nmeasure-limit = '1s'\nsettings = {}\n\
-                    arm = [{ name = 'a' }]";
-        let plan: Plan = toml::from_str(plan).unwrap();
-        let nothing = TaskState::of(Path::new("/nonexistent"), Duration::ZERO, false).unwrap();
-        let state =
-            TaskState { phase: Phase::Searching, running: true, solver_seconds: 1800.0, ..nothing };
+        let plan = Plan::of_one_arm(2);
+        let state = TaskState {
+            phase: Phase::Searching,
+            running: true,
+            solver_seconds: 1800.0,
+            ..TaskState::default()
+        };
         let standing = |task| Standing { task, state, fraction: 0.25, planned_seconds: 7150.0 };
         let mut overview = Overview { tasks: plan.tasks().map(standing).collect(), fraction: 0.25 };
         insta::assert_snapshot!(text(&overview, &plan, None), @r"

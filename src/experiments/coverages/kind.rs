@@ -3,16 +3,15 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use super::run::Covering;
 use super::{CoverageSettings, Coverages};
 use crate::defects::hunt::choices::StrategyName;
 use crate::experiments::compute::COVERAGE;
 use crate::experiments::kind::{Estimate, ExperimentKind};
 use crate::experiments::plan_file::PlanFile;
-use crate::experiments::tables::Tables;
+use crate::experiments::tables::{Choice, Tables};
 use crate::experiments::task::TaskRun;
 use crate::experiments::{
-    Adjustments, CoverageRun, ExperimentError, ExperimentFolder, Plan, Spec, Task, TaskState,
+    Adjustments, CoverageRun, ExperimentError, ExperimentFolder, Plan, Task, TaskState,
 };
 use crate::fuzzing::config::absolute;
 
@@ -26,10 +25,6 @@ impl ExperimentKind for Coverages {
 
     fn store(&self, file: &mut PlanFile) {
         file.coverage = Some(self.settings.clone());
-    }
-
-    fn check_spec(&self, spec: &Spec) -> Result<(), String> {
-        spec.check_coverage()
     }
 
     fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError> {
@@ -91,11 +86,10 @@ impl ExperimentKind for Coverages {
     }
 
     fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()> {
-        Covering { coverages: self, arm: run.task.arm, seed: run.seed(), jobs: run.jobs }
-            .run(&run.root(), run.interrupt)
+        super::run::run(self, run)
     }
 
-    fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
+    fn tables(&self, folder: &ExperimentFolder, _: &Choice) -> Result<Tables, ExperimentError> {
         Tables::of_coverage(folder)
     }
 }

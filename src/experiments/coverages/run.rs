@@ -2,7 +2,6 @@
 //! mutants of them.
 
 use std::ops::Range;
-use std::path::Path;
 
 use anyhow::Context;
 use sha2::{Digest, Sha256};
@@ -11,8 +10,8 @@ use crate::defects::hunt::chains::Chains;
 use crate::defects::hunt::parameters::MutantParameters;
 use crate::defects::hunt::seeds::Unusable;
 use crate::defects::hunt::source::{SCRIPTS_A_ROUND, Source, Storm, StormSettings};
-use crate::experiments::task::Jobs;
-use crate::experiments::{Arm, CoverageConfig, CoverageRun, Coverages, Measured, Progress};
+use crate::experiments::task::TaskRun;
+use crate::experiments::{CoverageConfig, CoverageRun, Coverages, Measured, Progress};
 use msf_smt::operator::storm::Bounds;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
@@ -21,146 +20,131 @@ use msf_solvers::evaluate::written::text_for;
 use msf_solvers::evaluate::{Fusion, Instrumented, Observe};
 use msf_solvers::solver::fragments::readable_fragment;
 use msf_solvers::solver::installed::Solver;
-use msf_solvers::solver::process::{Interrupt, Scratch};
+use msf_solvers::solver::process::Scratch;
 use msf_solvers::solver::provision::{Cache, find, known_profiles};
 use msf_support::digest::half_of;
 use msf_support::isolate::isolated;
 use msf_support::storage::RunDirectory;
 
-/// A measurement to be made.
-pub(super) struct Covering<'a> {
-    /// What it is part of.
-    pub(super) coverages: &'a Coverages,
-    /// What is made of the seeds.
-    pub(super) arm: &'a Arm,
-    /// Decides all that is random.
-    pub(super) seed: u64,
-    pub(super) jobs: &'a dyn Jobs,
+/// Measures, in a folder that no other process works in, or goes on after the last seed that was
+/// done.
+pub(super) fn run(coverages: &Coverages, task: &TaskRun<'_>) -> anyhow::Result<()> {
+    let (root, interrupt) = (&task.root(), task.interrupt);
+    let config = coverages.config()?;
+    let _alone = RunDirectory::claim(root)?;
+    let run = CoverageRun::new(root);
+    if run.measured()?.is_some() {
+        return Ok(());
+    }
+    let seeds = task.jobs.seeds(&config.seeds)?;
+    anyhow::ensure!(!seeds.is_empty(), "no seed script can be read");
+    let observe = observe(&config, task)?;
+    let instrumented = observe.instrumented.as_ref().context("there is an instrumented solver")?;
+    let flow = instrumented.flow(&maps(&Cache::locate()?))?;
+    let mut coverage = CumulativeCoverage::new(&instrumented.map, &flow);
+
+    let drawn = config.drawn(seeds.len(), task.seed());
+    let which = fingerprint(&seeds, &instrumented.solver);
+    let mut progress = Progress { seeds: which, of: drawn.len(), ..Progress::default() };
+    if let Some((earlier, covered)) = run.checkpoint()? {
+        // After a change of the seeds or the build, nothing of it holds any more.
+        if earlier.seeds == progress.seeds
+            && earlier.of == progress.of
+            && coverage.add_covered(&covered).is_ok()
+        {
+            progress = earlier;
+        } else {
+            tracing::warn!(
+                "the seeds or the solver have changed since this run started, so it restarts"
+            );
+        }
+    }
+    let fragment = readable_fragment(&[&instrumented.solver.profile])?;
+    // Holds the root of all scratch folders, which would otherwise be made and removed for each
+    // run.
+    let _scratch = Scratch::new()?;
+    for place in drawn.into_iter().skip(progress.done) {
+        let scripts = make_scripts(task, &seeds[place], place, &config, &fragment)?;
+        progress.left_out += usize::from(scripts.is_empty());
+        for script in &scripts {
+            if interrupt.is_set() {
+                return Ok(());
+            }
+            let answered =
+                observe.answered(script, interrupt)?.context("there is an instrumented solver")?;
+            progress.scripts += 1;
+            progress.solver_seconds += answered.cpu_seconds;
+            *progress.answers.entry(answered.answer.name().to_owned()).or_default() += 1;
+            match answered.counters {
+                Some(counters) => coverage.add(&counters),
+                None => progress.without_counters += 1,
+            }
+        }
+        progress.done += 1;
+        run.keep(&progress, coverage.covered())?;
+    }
+    let solver = instrumented.solver.label();
+    run.finish(&Measured { solver, totals: coverage.totals(), progress })?;
+    Ok(())
 }
 
-impl Covering<'_> {
-    /// Measures, in a folder that no other process works in, or goes on after the last seed that
-    /// was done.
-    pub(super) fn run(&self, root: &Path, interrupt: &Interrupt) -> anyhow::Result<()> {
-        let config = self.coverages.config()?;
-        let _alone = RunDirectory::claim(root)?;
-        let run = CoverageRun::new(root);
-        if run.measured()?.is_some() {
-            return Ok(());
-        }
-        let seeds = self.jobs.seeds(&config.seeds)?;
-        anyhow::ensure!(!seeds.is_empty(), "no seed script can be read");
-        let observe = self.observe(&config, interrupt)?;
-        let instrumented =
-            observe.instrumented.as_ref().context("there is an instrumented solver")?;
-        let flow = instrumented.flow(&maps(&Cache::locate()?))?;
-        let mut coverage = CumulativeCoverage::new(&instrumented.map, &flow);
+fn observe(config: &CoverageConfig, task: &TaskRun<'_>) -> anyhow::Result<Observe> {
+    let cache = Cache::locate()?;
+    let solver = find(&config.solver, &known_profiles(task.jobs.profiles(), &cache)?, &cache)?;
+    let instrumented = Instrumented::open(solver, &maps(&cache), task.interrupt)?;
+    Ok(Observe {
+        instrumented: Some(instrumented),
+        trace: None,
+        fusion: Fusion::default(),
+        limit: config.limit,
+        soft_limit: config.soft_limit,
+        max_trace_lines: None,
+    })
+}
 
-        let drawn = config.drawn(seeds.len(), self.seed);
-        let which = fingerprint(&seeds, &instrumented.solver);
-        let mut progress = Progress { seeds: which, of: drawn.len(), ..Progress::default() };
-        if let Some((earlier, covered)) = run.checkpoint()? {
-            // After a change of the seeds or the build, nothing of it holds any more.
-            if earlier.seeds == progress.seeds
-                && earlier.of == progress.of
-                && coverage.add_covered(&covered).is_ok()
-            {
-                progress = earlier;
-            } else {
-                tracing::warn!(
-                    "the seeds or the solver have changed since this run started, so it restarts"
-                );
-            }
+/// What is run of a seed: itself, as it is written, or what is made of it. None if nothing can
+/// be made; that is said.
+fn make_scripts(
+    task: &TaskRun<'_>,
+    seed: &(String, Script),
+    place: usize,
+    config: &CoverageConfig,
+    fragment: &Fragment,
+) -> anyhow::Result<Vec<Script>> {
+    let strategy = task.task.arm.strategy.context("an arm that is run has a strategy")?;
+    // Each seed by itself, with a stream of its own: what is made of it does not depend on the
+    // others.
+    let stream = task.seed().wrapping_add((place as u64) << 32);
+    let alone = vec![seed.clone()];
+    let made = match (strategy.way(), task.task.arm.part) {
+        (Some(way), _) => {
+            let arguments =
+                MutantParameters { chain: config.mutants, ..MutantParameters::default() };
+            let chains = Chains::new(&alone, fragment.clone(), arguments.settings(way, stream)?);
+            isolated(|| cases(&chains, 0..1))
         }
-        let fragment = readable_fragment(&[&instrumented.solver.profile])?;
-        // Holds the root of all scratch folders, which would otherwise be made and removed for each
-        // run.
-        let _scratch = Scratch::new()?;
-        for place in drawn.into_iter().skip(progress.done) {
-            let scripts = self.scripts(&seeds[place], place, &config, &fragment)?;
-            progress.left_out += usize::from(scripts.is_empty());
-            for script in &scripts {
-                if interrupt.is_set() {
-                    return Ok(());
-                }
-                let answered = observe
-                    .answered(script, interrupt)?
-                    .context("there is an instrumented solver")?;
-                progress.scripts += 1;
-                progress.solver_seconds += answered.cpu_seconds;
-                *progress.answers.entry(answered.answer.name().to_owned()).or_default() += 1;
-                match answered.counters {
-                    Some(counters) => coverage.add(&counters),
-                    None => progress.without_counters += 1,
-                }
-            }
-            progress.done += 1;
-            run.keep(&progress, coverage.covered())?;
+        (None, Some(part)) => {
+            let settings = StormSettings {
+                bounds: Bounds::default(),
+                incremental: 0.0,
+                scripts: Some(u32::MAX),
+                seed: stream,
+            };
+            isolated(|| cases(&Storm::new(&alone, settings), rounds(part, config.mutants)))
         }
-        let solver = instrumented.solver.label();
-        run.finish(&Measured { solver, totals: coverage.totals(), progress })?;
-        Ok(())
-    }
-
-    fn observe(&self, config: &CoverageConfig, interrupt: &Interrupt) -> anyhow::Result<Observe> {
-        let cache = Cache::locate()?;
-        let solver = find(&config.solver, &known_profiles(self.jobs.profiles(), &cache)?, &cache)?;
-        let instrumented = Instrumented::open(solver, &maps(&cache), interrupt)?;
-        Ok(Observe {
-            instrumented: Some(instrumented),
-            trace: None,
-            fusion: Fusion::default(),
-            limit: config.limit,
-            soft_limit: config.soft_limit,
-            max_trace_lines: None,
-        })
-    }
-
-    /// What is run of a seed: itself, as it is written, or what is made of it. None if nothing can
-    /// be made; that is said.
-    fn scripts(
-        &self,
-        seed: &(String, Script),
-        place: usize,
-        config: &CoverageConfig,
-        fragment: &Fragment,
-    ) -> anyhow::Result<Vec<Script>> {
-        let strategy = self.arm.strategy.context("an arm that is run has a strategy")?;
-        // Each seed by itself, with a stream of its own: what is made of it does not depend on the
-        // others.
-        let stream = self.seed.wrapping_add((place as u64) << 32);
-        let alone = vec![seed.clone()];
-        let made = match (strategy.way(), self.arm.part) {
-            (Some(way), _) => {
-                let arguments =
-                    MutantParameters { chain: config.mutants, ..MutantParameters::default() };
-                let chains =
-                    Chains::new(&alone, fragment.clone(), arguments.settings(way, stream)?);
-                isolated(|| cases(&chains, 0..1))
-            }
-            (None, Some(part)) => {
-                let settings = StormSettings {
-                    bounds: Bounds::default(),
-                    incremental: 0.0,
-                    scripts: Some(u32::MAX),
-                    seed: stream,
-                };
-                isolated(|| cases(&Storm::new(&alone, settings), rounds(part, config.mutants)))
-            }
-            (None, None) => return Ok(vec![seed.1.clone()]),
-        };
-        let reason = match made {
-            Ok(Ok(mut scripts)) if !scripts.is_empty() => {
-                scripts.truncate(config.mutants as usize);
-                return Ok(scripts);
-            }
-            Ok(Ok(_)) => "nothing applies".to_owned(),
-            Ok(Err(why)) => why.to_string(),
-            Err(panic) => panic,
-        };
-        tracing::warn!(seed = seed.0, reason, "nothing is made of a seed");
-        Ok(Vec::new())
-    }
+        (None, None) => return Ok(vec![seed.1.clone()]),
+    };
+    let reason = match made {
+        Ok(Ok(mut scripts)) if !scripts.is_empty() => {
+            scripts.truncate(config.mutants as usize);
+            return Ok(scripts);
+        }
+        Ok(Ok(_)) => "nothing applies".to_owned(),
+        Ok(Err(why)) => why.to_string(),
+        Err(panic) => panic,
+    };
+    tracing::warn!(seed = seed.0, reason, "nothing is made of a seed");
+    Ok(Vec::new())
 }
 
 /// What the only seed of `source` gives in these rounds.

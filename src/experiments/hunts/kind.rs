@@ -8,10 +8,10 @@ use crate::defects::hunt::kept::MOST_LIMITS;
 use crate::experiments::compute::HUNTS;
 use crate::experiments::kind::{Estimate, ExperimentKind};
 use crate::experiments::plan_file::PlanFile;
-use crate::experiments::tables::Tables;
+use crate::experiments::tables::{Choice, Tables};
 use crate::experiments::task::TaskRun;
 use crate::experiments::{
-    Adjustments, ExperimentError, ExperimentFolder, HuntRun, Plan, Spec, Task, TaskState,
+    Adjustments, ExperimentError, ExperimentFolder, HuntRun, Plan, Task, TaskState,
 };
 
 impl ExperimentKind for Hunts {
@@ -26,10 +26,6 @@ impl ExperimentKind for Hunts {
 
     fn defects(&self) -> &[Defect] {
         &self.defects
-    }
-
-    fn check_spec(&self, spec: &Spec) -> Result<(), String> {
-        spec.check_hunts()
     }
 
     fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError> {
@@ -83,7 +79,7 @@ impl ExperimentKind for Hunts {
         super::run::run(self, run)
     }
 
-    fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
+    fn tables(&self, folder: &ExperimentFolder, _: &Choice) -> Result<Tables, ExperimentError> {
         Tables::of_hunts(folder, self)
     }
 }

@@ -1,54 +1,24 @@
 //! A strategy of ours on the script of a hunt, judged by the test that reducers of others get.
 
 use std::fs;
-use std::path::Path;
-use std::time::Duration;
 
 use anyhow::Context;
 
-use super::shown::{Asked, Provers, Shown, read};
+use super::run::Reduction;
+use super::shown::read;
 use crate::defects::hunt::outcome::names;
 use crate::defects::reduce::property::Meter;
 use crate::defects::reduce::strategy::{Freedom, Strategy};
 use crate::defects::reduce::{Ended, Plan, reduce as reduced};
-use crate::experiments::{External, HuntRun};
+use crate::experiments::External;
 use crate::fuzzing::run::own_cpu_seconds;
-use msf_solvers::solver::process::Interrupt;
-use msf_support::failure::NotWritten;
 use msf_support::storage::write_atomically;
 
-/// Reduces `script_file`, and records in `run` what came of it. `false` after an interrupt,
-/// which leaves no record.
+/// Writes what the strategy leaves, and gives the record; `None` after an interrupt.
 pub(super) fn reduce(
     strategy: Strategy,
-    script_file: &Path,
-    run: &HuntRun,
-    shown: &Shown,
-    provers: &Provers,
-    interrupt: &Interrupt,
-) -> anyhow::Result<bool> {
-    let meter = Meter::default();
-    let asked = shown.asked(provers, &meter);
-    let folder = run.external();
-    fs::create_dir_all(&folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
-    let Some(record) =
-        recorded(strategy, script_file, &folder, &asked, &meter, shown.allowance, interrupt)?
-    else {
-        return Ok(false);
-    };
-    write_atomically(&run.external_record(), serde_json::to_string_pretty(&record)?.as_bytes())?;
-    Ok(true)
-}
-
-/// Writes what the strategy leaves to `folder`, and gives the record; `None` after an interrupt.
-fn recorded(
-    strategy: Strategy,
-    script_file: &Path,
-    folder: &Path,
-    asked: &Asked<'_>,
+    &Reduction { script_file, folder, ref asked, allowance, interrupt }: &Reduction<'_>,
     meter: &Meter,
-    allowance: Duration,
-    interrupt: &Interrupt,
 ) -> anyhow::Result<Option<External>> {
     let script = read(script_file, asked.dialect)?;
     let bytes = fs::metadata(script_file)
@@ -84,9 +54,13 @@ fn recorded(
 
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
+    use super::super::shown::Asked;
     use super::*;
     use crate::defects::oracle::scripted::Scripted;
     use msf_solvers::solver::answer::Answer;
+    use msf_solvers::solver::process::Interrupt;
 
     const SCRIPT: &str = "(declare-fun x () (_ BitVec 4))\n(assert (bvult (bvnot x) #x3))\n\
                             (assert (= (bvmul x x) #x4))\n(check-sat)\n";
@@ -108,15 +82,14 @@ mod tests {
         fs::write(&script_file, SCRIPT).unwrap();
         let (meter, limit) = (Meter::default(), Duration::from_secs(1));
         let asked = Asked::wrong_unsat(wrong, &RIGHT, limit, &meter);
-        let record = recorded(
-            Strategy::DeltaSmt,
-            &script_file,
-            folder.path(),
-            &asked,
-            &meter,
+        let reduction = Reduction {
+            script_file: &script_file,
+            folder: folder.path(),
+            asked,
             allowance,
             interrupt,
-        );
+        };
+        let record = reduce(Strategy::DeltaSmt, &reduction, &meter);
         (record.unwrap(), fs::read_to_string(folder.path().join(names::REDUCED)).ok())
     }
 

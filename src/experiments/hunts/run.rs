@@ -3,20 +3,35 @@
 
 use std::fs;
 use std::path::Path;
+use std::time::Duration;
 
 use anyhow::Context;
 
 use super::external::Reducer;
-use super::shown::Shown;
+use super::shown::{Asked, Shown};
 use super::{Hunts, ReducerChoice, ours, rediscovered};
 use crate::defects::hunt::outcome::names;
+use crate::defects::reduce::property::Meter;
 use crate::defects::reduce::strategy::Strategy;
 use crate::experiments::task::{HuntOrder, TaskRun};
 use crate::experiments::{ExperimentFolder, HuntRun, Task};
 use crate::fuzzing::record::copy;
+use msf_solvers::solver::process::Interrupt;
 use msf_support::failure::NotWritten;
-use msf_support::storage::RunDirectory;
 use msf_support::storage::file::remove_folder;
+use msf_support::storage::{RunDirectory, write_atomically};
+
+/// A script that is to be made smaller after the hunt.
+pub(super) struct Reduction<'a> {
+    pub(super) script_file: &'a Path,
+    /// Where the result goes.
+    pub(super) folder: &'a Path,
+    /// Who tells whether a script still shows the defect.
+    pub(super) asked: Asked<'a>,
+    /// The reducer's CPU time, with all that it runs.
+    pub(super) allowance: Duration,
+    pub(super) interrupt: &'a Interrupt,
+}
 
 /// What makes the script small after the hunt.
 #[derive(Debug)]
@@ -44,14 +59,28 @@ impl<'a> AfterHunt<'a> {
     ) -> anyhow::Result<bool> {
         // Before it runs: a solver that is missing is no failure of the reducer.
         let provers = shown.provers(task.jobs)?;
-        match self {
-            AfterHunt::Ours(strategy) => {
-                ours::reduce(*strategy, script_file, run, shown, &provers, task.interrupt)
-            }
+        let meter = Meter::default();
+        let folder = &run.external();
+        fs::create_dir_all(folder).map_err(|source| NotWritten { path: folder.clone(), source })?;
+
+        let reduction = Reduction {
+            script_file,
+            folder,
+            asked: shown.asked(&provers, &meter),
+            allowance: shown.allowance,
+            interrupt: task.interrupt,
+        };
+        let record = match self {
+            AfterHunt::Ours(strategy) => ours::reduce(*strategy, &reduction, &meter)?,
             AfterHunt::Theirs(reducer) => {
-                reducer.reduce(script_file, run, shown, &provers, task.interrupt)
+                let program = std::env::current_exe().context("cannot find this program")?;
+                reducer.reduce(&reduction, &shown.test(&program))?
             }
-        }
+        };
+
+        let Some(record) = record else { return Ok(false) };
+        write_atomically(&run.external_record(), &serde_json::to_vec_pretty(&record)?)?;
+        Ok(true)
     }
 }
 

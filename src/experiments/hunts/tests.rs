@@ -1,7 +1,7 @@
 //! What a specification of hunts says, and what is wrong with one.
 
 use super::*;
-use crate::experiments::spec::plan_beside_a_seed as read;
+use crate::experiments::spec::{assert_complaints, plan_beside_a_seed as read};
 use crate::experiments::{Compute, Plan};
 
 const SPEC: &str = "title = 'T'\ncompute = ['iterations', 'sizes']\n[hunt]\ndepth = 7\n\
@@ -105,18 +105,15 @@ fn fresh_formulas_need_no_seeds_and_are_shaped_by_the_plan() {
     );
     assert_eq!(config.reducer, Some(ReducerChoice::Strategy(Strategy::DeltaSmt)));
     assert_eq!(hunts.defects[0].trusted.len(), 3);
-    let complaint =
-        |from: &str, to: &str| read(&FRESH.replacen(from, to, 1)).unwrap_err().to_string();
-    assert!(complaint("'fuzzsmt'", "'storm'").contains("the defect `w` has no `seeds`"));
-    assert!(complaint("'qf-abv'", "'qf-xyz'").contains("`generator` must be one of the logics"));
-    assert!(complaint("references", "reference").contains("`reference`"));
-    assert!(
-        complaint("minimise-with = 'ddsmt'", "minimise-with = 'ddsmt', reduce-by = 'ddmin'")
-            .contains("give only one of them")
-    );
-    assert!(
-        complaint("trusted = ['yices', 'z3', 'cvc5']\n", "")
-            .contains("`reduce-by` needs `trusted` solvers")
+    assert_complaints(
+        FRESH,
+        &[
+            ("'fuzzsmt'", "'storm'", "the defect `w` has no `seeds`"),
+            ("'qf-abv'", "'qf-xyz'", "`generator` must be one of the logics"),
+            ("references", "reference", "`reference`"),
+            ("'ddsmt'", "'ddsmt', reduce-by = 'ddmin'", "give only one of them"),
+            ("trusted = ['yices', 'z3', 'cvc5']\n", "", "`reduce-by` needs `trusted` solvers"),
+        ],
     );
 }
 
@@ -135,99 +132,69 @@ fn solvers_are_compared_on_fresh_formulas_or_hunt_for_defects() {
     assert_eq!((config(0).preset.name, config(1).preset.name), ("qf-abv", "qf-bv"));
     assert_eq!((config(0).formulas.max_width, config(1).formulas.max_width), (9, 16));
     assert_eq!(config(1).solvers.len(), 2);
-    let complaint = |from: &str, to: &str| {
-        assert!(spec.contains(from), "{from}");
-        read(&spec.replacen(from, to, 1)).unwrap_err().to_string()
-    };
-    assert!(
-        complaint("qf-abv", "qf-what").contains("arm `a`: `generator` must be one of the logics")
+
+    let only_fresh = "`solvers` are compared on fresh formulas";
+    assert_complaints(
+        spec,
+        &[
+            ("qf-abv", "qf-what", "arm `a`: `generator` must be one of the logics"),
+            ("max-width = 9", "max-width = 9, min-width = 10", "--min-width is 10"),
+            ("'fuzzsmt'", "'typefuzz'", only_fresh),
+            (
+                "'answers'",
+                "'sizes'",
+                "the table `sizes` does not apply to these hunts, which compare",
+            ),
+            ("instances = 5", "minimise-with = 'ddsmt'", "`minimise-with` needs a [[defect]]"),
+        ],
     );
-    assert!(
-        complaint("max-width = 9", "max-width = 9, min-width = 10").contains("--min-width is 10")
-    );
-    assert!(
-        complaint("'fuzzsmt'", "'typefuzz'").contains("`solvers` are compared on fresh formulas")
-    );
-    assert!(
-        complaint("'answers'", "'sizes'")
-            .contains("the table `sizes` does not apply to these hunts, which compare")
-    );
-    assert!(
-        complaint("instances = 5", "minimise-with = 'ddsmt'")
-            .contains("`minimise-with` needs a [[defect]]")
-    );
-    let both = SPEC.replacen("depth = 7", "solvers = ['z3']", 1).replacen(
-        "'iterations', 'sizes'",
-        "'answers'",
-        1,
-    );
-    assert!(
-        read(&both).unwrap_err().to_string().contains("`solvers` are compared on fresh formulas")
-    );
+    let both = SPEC.replacen("depth = 7", "solvers = ['z3']", 1);
+    assert_complaints(&both, &[("'iterations', 'sizes'", "'answers'", only_fresh)]);
 }
 
 #[test]
 fn what_is_wrong_is_named() {
-    let complaint = |from: &str, to: &str| {
-        assert!(SPEC.contains(from), "{from}");
-        read(&SPEC.replacen(from, to, 1)).unwrap_err().to_string()
-    };
-    let unknown = complaint("minimise = 'both'", "minimize = 'both'");
-    assert!(unknown.contains("line 14, column 10") && unknown.contains("`minimize`"), "{unknown}");
-    assert!(complaint("'refutation-unsoundness'", "'wrong'").contains("line 19, column 8"));
-    assert!(complaint("name = 'e'", "name = 'd'").contains("two defects are called `d`"));
-    assert!(
-        complaint("name = 'e'", "name = 'e/f'").contains("`e/f` is not a valid name for a defect")
+    let no_command = "arm `both`: `minimise-with` needs a command";
+    let alone = "arm `both`: `minimise-with` needs a `second-solver` of the defect `d`";
+    assert_complaints(
+        SPEC,
+        &[
+            ("minimise = 'both'", "minimize = 'both'", "line 14, column 10"),
+            ("minimise = 'both'", "minimize = 'both'", "`minimize`"),
+            ("'refutation-unsoundness'", "'wrong'", "line 19, column 8"),
+            ("name = 'e'", "name = 'd'", "two defects are called `d`"),
+            ("name = 'e'", "name = 'e/f'", "`e/f` is not a valid name for a defect"),
+            ("'seed.smt2'", "'none.smt2'", "the defect `d` has no seed"),
+            (
+                "'sizes'",
+                "'results'",
+                "the table `results` is for searches, but this experiment runs hunts",
+            ),
+            ("repeats = 2", "repeats = 2\nmeasure-limit = '1s'", "are for searches"),
+            ("name = 'both'", "name = 'depth-4-assertions-16'", "two arms are called"),
+            ("[16]", "[0]", "arm `depth-4-assertions-0`: `assertions` must be 1 or more"),
+            ("depth = 7", "incremental = 1.5", "`incremental` must be from 0 to 1"),
+            ("limit = '2s'", "minimise-with = ' '", no_command),
+            ("limit = '2s'", "minimise-with = []", no_command),
+            ("limit = '2s'", "minimise-with = ['', 'x']", no_command),
+            ("limit = '2s'", "minimise-with = 7", "a command is a string or a list of words"),
+            ("limit = '2s'", "minimise-with = 'ddsmt'", alone),
+        ],
     );
-    assert!(complaint("'seed.smt2'", "'none.smt2'").contains("the defect `d` has no seed"));
-    assert!(
-        complaint("'sizes'", "'results'")
-            .contains("the table `results` is for searches, but this experiment runs hunts")
-    );
-    assert!(
-        complaint("repeats = 2", "repeats = 2\nmeasure-limit = '1s'").contains("are for searches")
-    );
-    assert!(
-        complaint("name = 'both'", "name = 'depth-4-assertions-16'")
-            .contains("two arms are called")
-    );
-    assert!(
-        complaint("[16]", "[0]")
-            .contains("arm `depth-4-assertions-0`: `assertions` must be 1 or more")
-    );
-    assert!(
-        complaint("depth = 7", "incremental = 1.5").contains("`incremental` must be from 0 to 1")
-    );
-    for nothing in ["' '", "[]", "['', 'x']"] {
-        let nothing = complaint("limit = '2s'", &format!("minimise-with = {nothing}"));
-        assert!(nothing.contains("arm `both`: `minimise-with` needs a command"), "{nothing}");
-    }
-    let number = complaint("limit = '2s'", "minimise-with = 7");
-    assert!(number.contains("a command is a string or a list of words"), "{number}");
-    let alone = complaint("limit = '2s'", "minimise-with = 'ddsmt'");
-    assert!(
-        alone.contains("arm `both`: `minimise-with` needs a `second-solver` of the defect `d`"),
-        "{alone}"
-    );
+
     let first_only = SPEC.replacen("limit = '2s'", "minimise-with = 'ddsmt'", 1);
     let first_only = first_only.replacen("seeds =", "second-solver = 'z3'\nseeds =", 1);
     assert!(read(&first_only).is_ok(), "a crash needs no other solver");
-    let wrong_model = read(&first_only.replacen("kind = 'crash'", "kind = 'invalid-model'", 1))
-        .unwrap_err()
-        .to_string();
-    assert!(
-        wrong_model.contains(
-            "`minimise-with` keeps wrong answers and crashes, but `e` is of the kind invalid-model"
-        ),
-        "{wrong_model}"
+    let no_model =
+        "`minimise-with` keeps wrong answers and crashes, but `e` is of the kind invalid-model";
+    assert_complaints(
+        &first_only,
+        &[
+            ("'crash'", "'invalid-model'", no_model),
+            ("'crash'", "'solution-unsoundness'", "needs `trusted` solvers of the defect `e`"),
+        ],
     );
-    let wrong_sat =
-        read(&first_only.replacen("kind = 'crash'", "kind = 'solution-unsoundness'", 1))
-            .unwrap_err();
-    assert!(
-        wrong_sat.to_string().contains("needs `trusted` solvers of the defect `e`"),
-        "{wrong_sat}"
-    );
+
     let none = SPEC.split("[[defect]]").next().unwrap();
     assert!(read(none).unwrap_err().to_string().contains("hunts need a [[defect]]"));
     assert_eq!(read(SPEC).unwrap().compute, [Compute::Iterations, Compute::Sizes]);

@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use super::binary::Binary;
-use super::{Begun, Planted, names, refusal};
+use super::{Begun, Planted, names};
 use crate::experiments::kind::{Estimate, ExperimentKind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::scored;
-use crate::experiments::tables::Tables;
+use crate::experiments::tables::{Choice, Tables};
 use crate::experiments::task::{Jobs, TaskRun};
 use crate::experiments::{
     Adjustments, Arm, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState,
@@ -26,7 +26,8 @@ impl ExperimentKind for Planted {
 
     fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError> {
         if self.searches.is_empty() && (plan.repeats > 1 || self.reference.is_some()) {
-            return Err(refusal("repeats and a reference need a scale with searches".into()));
+            let reason = "repeats and a reference need a scale with searches";
+            return Err(ExperimentError::Refused(reason.into()));
         }
         Ok(())
     }
@@ -96,7 +97,7 @@ impl ExperimentKind for Planted {
         scored::finish(run, |root, phase| super::run::run(self, run, root, phase))
     }
 
-    fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
+    fn tables(&self, folder: &ExperimentFolder, _: &Choice) -> Result<Tables, ExperimentError> {
         super::tables::of(self, folder)
     }
 }

@@ -86,8 +86,7 @@ pub(super) const RULE: &str = "| --- | ---: | ---: | ---: | ---: | --- | --- |";
 pub(super) fn table(scores: &[Score], name: fn(&str) -> String) -> Table {
     let note = "A planted cause is lost by merging if it explains a script of a defect, but no \
                 reported one.";
-    let mut table = Table::new("planted", "Defects for each planted cause", note);
-    table
+    Table::new("planted", "Defects for each planted cause", note)
         .fill(scores)
         .add("arm", "arm", |it| name(&it.arm))
         .add("defects", "defects", |it| it.defects)
@@ -98,22 +97,21 @@ pub(super) fn table(scores: &[Score], name: fn(&str) -> String) -> Table {
         .add("lost by merging", "lost", |it| {
             it.lost.iter().map(|cause| name(cause)).collect::<Vec<_>>().join(", ")
         })
-        .show("seconds to each cause", |it| it.list_times(name));
-    table
+        .show("seconds to each cause", |it| it.list_times(name))
+        .finish()
 }
 
 /// One row for each cause of each arm.
 pub(super) fn causes(scores: &[Score]) -> Table {
     let note = "Elapsed time from the start of the run until its first defect with this cause was \
                 confirmed.";
-    let mut table = Table::new("causes", "Seconds to each cause", note);
-    table
+    Table::new("causes", "Seconds to each cause", note)
         .fill(scores.iter().flat_map(|score| score.causes.iter().map(move |it| (score, it))))
         .add("arm", "arm", |(score, _)| &score.arm)
         .add("cause", "cause", |(_, (cause, _))| cause)
         .show("seconds", |(_, (_, seconds))| format!("{seconds:.0}"))
-        .store("seconds", |(_, (_, seconds))| seconds);
-    table
+        .store("seconds", |(_, (_, seconds))| seconds)
+        .finish()
 }
 
 #[cfg(test)]

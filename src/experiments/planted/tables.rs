@@ -11,10 +11,7 @@ use crate::experiments::{ExperimentError, ExperimentFolder};
 use msf_support::markdown::code;
 use msf_support::storage::read_json;
 
-pub(super) fn of<'a>(
-    planted: &Planted,
-    folder: &'a ExperimentFolder,
-) -> Result<Tables<'a>, ExperimentError> {
+pub(super) fn of(planted: &Planted, folder: &ExperimentFolder) -> Result<Tables, ExperimentError> {
     let mut tables = if planted.searches.is_empty() {
         scores(planted, folder)?
     } else {
@@ -33,10 +30,7 @@ pub(super) fn of<'a>(
 }
 
 /// Of all finished arms, also those that only an earlier call has named.
-fn scores<'a>(
-    planted: &Planted,
-    folder: &'a ExperimentFolder,
-) -> Result<Tables<'a>, ExperimentError> {
+fn scores(planted: &Planted, folder: &ExperimentFolder) -> Result<Tables, ExperimentError> {
     let mut arms: Vec<String> = planted.sets().into_iter().map(|set| set.name).collect();
     for arm in &folder.plan.arms {
         if !arms.contains(&arm.name) {
@@ -55,17 +49,14 @@ fn scores<'a>(
     let table = Table { title: folder.plan.title.clone(), ..score::table(&scores, str::to_owned) };
     // An arm has one run.
     let runs = table.clone();
-    let mut tables = Tables::new(folder, vec![table, score::causes(&scores)], runs);
+    let mut tables = Tables::new(vec![table, score::causes(&scores)], runs);
     let markdown = summary(&score::table(&scores, code), score::RULE);
     let file = Some((names::SCORES, format!("### {}\n\n{markdown}", folder.plan.title)));
     tables.summary = Some(Summary { markdown, json: json(&scores), file });
     Ok(tables)
 }
 
-fn searches<'a>(
-    planted: &Planted,
-    folder: &'a ExperimentFolder,
-) -> Result<Tables<'a>, ExperimentError> {
+fn searches(planted: &Planted, folder: &ExperimentFolder) -> Result<Tables, ExperimentError> {
     let plan = &folder.plan;
     let mut all = Vec::new();
     let mut finished = Vec::new();
@@ -96,8 +87,7 @@ fn searches<'a>(
         .store_some("first_seconds", |(.., found)| found.first());
 
     let budget = planted.budget.as_secs_f64();
-    let mut tables =
-        Tables::new(folder, vec![comparison::table(&all, budget, str::to_owned)], runs);
+    let mut tables = Tables::new(vec![comparison::table(&all, budget, str::to_owned)], runs);
     let markdown = summary(&comparison::table(&all, budget, code), comparison::RULE);
     tables.summary = Some(Summary {
         json: json(&all),

@@ -7,7 +7,7 @@ use super::{OUTCOMES, Reported};
 use crate::experiments::kind::{Estimate, ExperimentKind};
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::scored;
-use crate::experiments::tables::Tables;
+use crate::experiments::tables::{Choice, Tables};
 use crate::experiments::task::{Jobs, TaskRun};
 use crate::experiments::{
     Adjustments, ExperimentError, ExperimentFolder, Phase, Plan, Task, TaskState,
@@ -24,9 +24,9 @@ impl ExperimentKind for Reported {
 
     fn check_plan(&self, plan: &Plan) -> Result<(), ExperimentError> {
         match plan.arms.iter().find(|arm| self.reports_of(arm).next().is_none()) {
-            Some(arm) => Err(ExperimentError::Planted {
-                reason: format!("the arm {} has no report", arm.name),
-            }),
+            Some(arm) => {
+                Err(ExperimentError::Refused(format!("the arm {} has no report", arm.name)))
+            }
             None => Ok(()),
         }
     }
@@ -65,7 +65,7 @@ impl ExperimentKind for Reported {
         scored::finish(run, |root, phase| super::run::run(self, run, root, phase))
     }
 
-    fn tables<'a>(&'a self, folder: &'a ExperimentFolder) -> Result<Tables<'a>, ExperimentError> {
+    fn tables(&self, folder: &ExperimentFolder, _: &Choice) -> Result<Tables, ExperimentError> {
         super::tables::of(folder)
     }
 }

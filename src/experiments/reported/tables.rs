@@ -6,7 +6,7 @@ use crate::experiments::tables::{Table, Tables};
 use crate::experiments::{ExperimentError, ExperimentFolder};
 use msf_support::storage::read_json;
 
-pub(super) fn of(folder: &ExperimentFolder) -> Result<Tables<'_>, ExperimentError> {
+pub(super) fn of(folder: &ExperimentFolder) -> Result<Tables, ExperimentError> {
     let plan = &folder.plan;
     let mut all = Vec::new();
     for task in plan.tasks() {
@@ -39,7 +39,7 @@ pub(super) fn of(folder: &ExperimentFolder) -> Result<Tables<'_>, ExperimentErro
         .store_some("seconds", |(_, it)| it.found.as_ref().map(|(_, seconds)| seconds))
         .store_some("stored_with_features", |(_, it)| Some(it.stored.as_ref()?.with_features))
         .store_some("stored_script", |(_, it)| it.stored_match());
-    Ok(Tables::new(folder, vec![table.clone()], table))
+    Ok(Tables::new(vec![table.clone()], table))
 }
 
 impl Outcome {

@@ -1,23 +1,12 @@
 //! Numbers of tasks as Slurm writes them: `0,2-5,9`.
 
-use std::fmt::Write as _;
-
 /// Ascending numbers, runs of them as ranges.
 pub(super) fn compress(indices: &[usize]) -> String {
-    let mut text = String::new();
-    let mut rest = indices;
-    while let Some((&first, _)) = rest.split_first() {
-        let run =
-            rest.iter().zip(first..).take_while(|(index, expected)| **index == *expected).count();
-        let comma = if text.is_empty() { "" } else { "," };
-        // Writing into a string cannot fail.
-        let _ = match run {
-            1 => write!(text, "{comma}{first}"),
-            run => write!(text, "{comma}{first}-{}", rest[run - 1]),
-        };
-        rest = &rest[run..];
-    }
-    text
+    let runs = indices.chunk_by(|one, next| one + 1 == *next).map(|run| match run {
+        [first, .., last] => format!("{first}-{last}"),
+        _ => run[0].to_string(),
+    });
+    runs.collect::<Vec<_>>().join(",")
 }
 
 /// The numbers of `0,2-5,9-13:2%100`; what is no number is left out.

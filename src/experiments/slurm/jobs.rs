@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::names;
 use crate::experiments::{ExperimentError, ExperimentFolder};
+use msf_support::storage::RecordError;
 
 /// All submissions, the latest last.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,7 +36,7 @@ impl Jobs {
             Ok(json) => serde_json::from_slice(&json)
                 .map_err(|source| ExperimentError::Jobs { path, source }),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(Jobs::default()),
-            Err(source) => Err(ExperimentError::Read { path, source }),
+            Err(source) => Err(RecordError::Read { path, source }.into()),
         }
     }
 

@@ -66,6 +66,7 @@ pub(crate) struct Options {
     )]
     pub time: Duration,
     /// Memory per run, in the format of sbatch --mem; a solver may use 8 GB
+    // That limit is the one of `Limits::cpu`.
     #[arg(long = "slurm-memory", value_name = "SIZE", default_value = "9G")]
     pub memory: String,
     /// Runs at once
@@ -82,20 +83,6 @@ pub(crate) struct Options {
     /// An extra option for sbatch, such as --account=strings; may be repeated
     #[arg(long = "slurm-option", value_name = "OPTION", allow_hyphen_values = true)]
     pub further: Vec<String>,
-}
-
-impl Default for Options {
-    fn default() -> Self {
-        Options {
-            partition: None,
-            time: Duration::from_hours(24),
-            // A solver may take 8 GB (see `Limits::cpu`).
-            memory: "9G".into(),
-            max_tasks: NonZeroUsize::MIN.saturating_add(99),
-            max_restarts: 20,
-            further: Vec::new(),
-        }
-    }
 }
 
 /// Submits an experiment's runs.

@@ -15,18 +15,6 @@ pub(crate) enum Stage {
     Over,
 }
 
-impl Stage {
-    /// The word for it.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Stage::Pending => "pending",
-            Stage::Requeued => "requeued",
-            Stage::Running => "running",
-            Stage::Over => "over",
-        }
-    }
-}
-
 /// States of jobs that will never go on.
 const OVER: [&str; 10] = [
     "COMPLETED",

@@ -7,7 +7,6 @@
 //! to the script alone. Either is passed on as SIGUSR1, which our process takes as a wish to stop
 //! and never as a second one.
 
-use std::fmt::Write as _;
 use std::path::Path;
 use std::time::Duration;
 
@@ -42,57 +41,41 @@ impl Batch<'_> {
     /// The script of the runs.
     pub(super) fn array(&self) -> String {
         let Batch { root, tasks, worker, options, .. } = self;
+        let Options { max_tasks, memory, max_restarts, .. } = options;
         let indices: Vec<usize> = tasks.iter().map(|(index, _)| *index).collect();
         let warning = WARNING.min(options.time / 2).as_secs().max(1);
-        let mut text = self.head(self.name, "A run of");
-        let mut add = |line: &str| {
-            text += line;
-            text.push('\n');
-        };
-        add(&format!("#SBATCH --array={}%{}", compress(&indices), options.max_tasks));
-        add(&format!("#SBATCH --mem={}", options.memory));
-        add(&format!("#SBATCH --time={}", time(options.time)));
-        add(&format!("#SBATCH --signal=B:USR1@{warning}"));
-        add(&format!("#SBATCH --output={}", log(root, "%A_%a.log")));
-        add("#SBATCH --requeue");
-        add("set -u");
-        add("");
-        add("runs=(");
-        for (index, name) in *tasks {
-            add(&format!("    [{index}]={}", quote(name)));
-        }
-        add(")");
-        let command = [
-            "experiment".to_owned(),
-            "task".to_owned(),
-            root.display().to_string(),
-            "--run".to_owned(),
-        ];
-        add(&format!("max_restarts={}", options.max_restarts));
-        add("run=${runs[$SLURM_ARRAY_TASK_ID]}");
-        add(&format!(
-            "command=({} {} \"$run\" --wait-for-lock {LOCK_PATIENCE}{})",
-            quote(&worker.program.display().to_string()),
-            command.map(|word| quote(&word)).join(" "),
-            worker.arguments.iter().fold(String::new(), |said, word| said + " " + &quote(word))
-        ));
-        text + ARRAY_BODY
+        let runs: Vec<String> =
+            tasks.iter().map(|(index, name)| format!("    [{index}]={}", quote(name))).collect();
+        format!(
+            "{head}#SBATCH --array={indices}%{max_tasks}\n#SBATCH --mem={memory}\n\
+             #SBATCH --time={time}\n#SBATCH --signal=B:USR1@{warning}\n#SBATCH --output={log}\n\
+             #SBATCH --requeue\nset -u\n\nruns=(\n{runs}\n)\nmax_restarts={max_restarts}\n\
+             run=${{runs[$SLURM_ARRAY_TASK_ID]}}\n\
+             command=({program} experiment task {root} --run \"$run\" \
+             --wait-for-lock {LOCK_PATIENCE}{further})\n{ARRAY_BODY}",
+            head = self.head(self.name, "A run of"),
+            indices = compress(&indices),
+            time = time(options.time),
+            log = log(root, "%A_%a.log"),
+            runs = runs.join("\n"),
+            program = quote(&worker.program.display().to_string()),
+            root = quote(&root.display().to_string()),
+            further =
+                worker.arguments.iter().fold(String::new(), |said, it| said + " " + &quote(it)),
+        )
     }
 
     /// The script that writes the tables.
     pub(super) fn tables(&self) -> String {
         let Batch { root, name, worker, .. } = self;
-        let mut text = self.head(&format!("{name}-tables"), "The tables of");
-        // Writing into a string cannot fail.
-        let _ = write!(
-            text,
-            "#SBATCH --mem={TABLES_MEMORY}\n#SBATCH --time=60\n#SBATCH --output={}\n\n\
+        format!(
+            "{}#SBATCH --mem={TABLES_MEMORY}\n#SBATCH --time=60\n#SBATCH --output={}\n\n\
              exec {} experiment tables {}\n",
+            self.head(&format!("{name}-tables"), "The tables of"),
             log(root, "tables_%j.log"),
             quote(&worker.program.display().to_string()),
             quote(&root.display().to_string()),
-        );
-        text
+        )
     }
 
     fn head(&self, name: &str, what: &str) -> String {
@@ -191,9 +174,14 @@ fn double_quote(word: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use clap::{Args, FromArgMatches};
+
     use super::*;
 
-    fn scripts(options: &Options) -> (String, String) {
+    fn scripts(option: &str) -> (String, String) {
+        let matches =
+            Options::augment_args(clap::Command::new("run")).get_matches_from(["run", option]);
+        let options = &Options::from_arg_matches(&matches).unwrap();
         let worker = Worker {
             program: "/opt/my tools/mulstringfuzz".into(),
             arguments: vec!["--quiet".into(), "--profiles".into(), "/home/o'neil/own.toml".into()],
@@ -213,8 +201,7 @@ mod tests {
 
     #[test]
     fn the_scripts_say_everything_that_a_job_needs() {
-        let options = Options { partition: Some("long".into()), ..Options::default() };
-        let (array, tables) = scripts(&options);
+        let (array, tables) = scripts("--slurm-partition=long");
         insta::assert_snapshot!(array.strip_suffix(ARRAY_BODY).unwrap_or(&array), @r#"
         #!/usr/bin/env bash
         # A run of "Two ways to search". Written by `mulstringfuzz experiment run --engine slurm`.
@@ -256,7 +243,7 @@ mod tests {
 
     #[test]
     fn a_short_time_limit_leaves_half_of_it_to_the_run() {
-        let (array, _) = scripts(&Options { time: Duration::from_secs(120), ..Options::default() });
+        let (array, _) = scripts("--slurm-time=120s");
         assert!(
             array.contains("#SBATCH --time=0-00:02:00\n#SBATCH --signal=B:USR1@60\n"),
             "{array}"

@@ -1,21 +1,16 @@
 //! What is submitted, given where the runs and the jobs stand.
 
 use std::path::Path;
-use std::time::Duration;
 
 use super::jobs::{Jobs, Submission};
 use super::queue::Job;
 use super::*;
-use crate::experiments::{Plan, Standing, TaskState};
+use crate::experiments::{Arm, Plan, Standing, TaskState};
 
 fn plan() -> Plan {
-    let folder = tempfile::tempdir().unwrap();
-    let path = folder.path().join("spec.toml");
-    let spec = "title = 'T'\nbaseline = 'a'\ncompute = ['results']\n[settings]\ngenerations = 1\n\
-                [scale.s]\nrepeats = 3\nmeasure-limit = '2s'\n[[arm]]\nname = 'a'\n[[arm]]\n\
-                name = 'b'\n";
-    std::fs::write(&path, spec).unwrap();
-    Plan::specified(&path, "s").unwrap()
+    let mut plan = Plan::of_one_arm(3);
+    plan.arms.push(Arm::named("b".into()));
+    plan
 }
 
 /// All runs wait, but for those that are named.
@@ -26,14 +21,8 @@ fn overview<'a>(plan: &'a Plan, states: &[(&str, Phase, bool)]) -> Overview<'a> 
             .copied()
             .find(|(run, ..)| *run == task.to_string())
             .unwrap_or(("", Phase::Waiting, false));
-        let nothing =
-            TaskState::of(Path::new("/nonexistent"), Duration::from_secs(1), false).unwrap();
-        Standing {
-            task,
-            state: TaskState { phase, running, ..nothing },
-            fraction: 0.0,
-            planned_seconds: 0.0,
-        }
+        let state = TaskState { phase, running, ..TaskState::default() };
+        Standing { task, state, fraction: 0.0, planned_seconds: 0.0 }
     };
     Overview { tasks: plan.tasks().map(standing).collect(), fraction: 0.0 }
 }

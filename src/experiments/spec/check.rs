@@ -4,7 +4,7 @@
 use super::Spec;
 use crate::defects::hunt::choices::StrategyName;
 use crate::experiments::arm::{check_name, is_default};
-use crate::experiments::compute::Compute;
+use crate::experiments::compute::{COVERAGE, Compute, HUNTS, SEARCHES};
 
 /// What only searches have.
 const FUZZING: &str =
@@ -24,22 +24,32 @@ impl Spec {
                 return Err(format!("two arms are called `{}`", arm.name));
             }
         }
-        let (name, scale) = self.scale.first_key_value().ok_or("it has no [scale.NAME]")?;
-        let kind = self.keys(name, scale).kind();
+        if self.scale.is_empty() {
+            return Err("it has no [scale.NAME]".into());
+        }
         if let Some((name, _)) = self.scale.iter().find(|(_, scale)| scale.repeats == 0) {
             return Err(format!("[scale.{name}] needs `repeats` of 1 or more"));
         }
-        if self.hunt.is_some() && self.coverage.is_some() {
-            return Err("it has [hunt] and [coverage]: give only one of them".into());
-        }
-        let these = kind.name();
-        if let Some(compute) = self.compute.iter().find(|compute| compute.kind() != these) {
-            let (table, others) = (compute.name(), compute.kind());
+
+        let these = match (&self.hunt, &self.coverage) {
+            (Some(_), Some(_)) => {
+                return Err("it has [hunt] and [coverage]: give only one of them".into());
+            }
+            (Some(_), None) => HUNTS,
+            (None, Some(_)) => COVERAGE,
+            (None, None) => SEARCHES,
+        };
+        if let Some(table) = self.compute.iter().find(|table| table.kind() != these) {
+            let others = table.kind();
             return Err(format!(
                 "the table `{table}` is for {others}, but this experiment runs {these}"
             ));
         }
-        kind.check_spec(self)
+        match these {
+            HUNTS => self.check_hunts(),
+            COVERAGE => self.check_coverage(),
+            _ => self.check_searches(),
+        }
     }
 
     /// Refuses what only coverage has.
@@ -54,7 +64,7 @@ impl Spec {
         Ok(())
     }
 
-    pub(in crate::experiments) fn check_coverage(&self) -> Result<(), String> {
+    fn check_coverage(&self) -> Result<(), String> {
         if self.fuzzes() {
             return Err(format!("{FUZZING} are for searches, and it has [coverage]"));
         }
@@ -91,7 +101,7 @@ impl Spec {
             || self.arm.iter().any(|arm| !is_default(&arm.hunt) || arm.published.is_some())
     }
 
-    pub(in crate::experiments) fn check_searches(&self) -> Result<(), String> {
+    fn check_searches(&self) -> Result<(), String> {
         self.check_no_coverage()?;
         match &self.baseline {
             None => return Err("searches need a `baseline`, one of the arms".into()),
@@ -118,7 +128,7 @@ impl Spec {
         Ok(())
     }
 
-    pub(in crate::experiments) fn check_hunts(&self) -> Result<(), String> {
+    fn check_hunts(&self) -> Result<(), String> {
         self.check_no_coverage()?;
         if self.fuzzes() {
             return Err(format!("{FUZZING} are for searches, and it has [hunt]"));
@@ -143,8 +153,7 @@ impl Spec {
                 "are for a [[defect]] each"
             };
             return Err(format!(
-                "the table `{}` does not apply to these hunts, which {these}",
-                table.name()
+                "the table `{table}` does not apply to these hunts, which {these}"
             ));
         }
         for (index, defect) in self.defect.iter().enumerate() {
@@ -172,48 +181,30 @@ mod tests {
 
     #[test]
     fn what_is_wrong_is_named() {
-        let complaint = |text: &str| read(text).unwrap_err().to_string();
-        assert!(
-            complaint(&SPEC.replace("baseline = 'a'", "baseline = 'c'"))
-                .contains("`c` is not one of its arms")
+        super::super::assert_complaints(
+            SPEC,
+            &[
+                ("baseline = 'a'", "baseline = 'c'", "`c` is not one of its arms"),
+                ("name = 'b'", "name = 'a'", "two arms are called `a`"),
+                ("name = 'b'", "name = '../b'", "`../b` is not a valid name for an arm"),
+                ("repeats = 2", "repeat = 2", "line 7, column 1"),
+                ("baseline = 'a'\n", "", "searches need a `baseline`"),
+                ("measure-limit = '2s'\n", "", "a `measure-limit` above 0"),
+                ("'results'", "'sizes'", "the table `sizes` is for hunts"),
+                ("'b'", "'b'\ntriage = { budget = '1s' }", "only the scale can enable"),
+                ("repeats = 2", "repeats = 2\ntriage = { total = '10s' }", "must be above"),
+                ("name = 'b'", "name = 'b'\nhunt = { depth = 4 }", "are for hunts"),
+                ("solver-budget = '10s', ", "", "would never end"),
+            ],
         );
-        assert!(
-            complaint(&SPEC.replace("name = 'b'", "name = 'a'"))
-                .contains("two arms are called `a`")
-        );
-        assert!(
-            complaint(&SPEC.replace("name = 'b'", "name = '../b'"))
-                .contains("`../b` is not a valid name for an arm")
-        );
-        assert!(complaint(&SPEC.replace("repeats = 2", "repeat = 2")).contains("line 7, column 1"));
-        assert!(
-            complaint(&SPEC.replace("baseline = 'a'\n", "")).contains("searches need a `baseline`")
-        );
-        assert!(
-            complaint(&SPEC.replace("measure-limit = '2s'\n", ""))
-                .contains("a `measure-limit` above 0")
-        );
-        assert!(
-            complaint(&SPEC.replace("'results'", "'sizes'"))
-                .contains("the table `sizes` is for hunts")
-        );
-        let alone = SPEC.replace("name = 'b'", "name = 'b'\ntriage = { budget = '1s' }");
-        assert!(plan(&alone).unwrap_err().to_string().contains("only the scale can enable"));
-        let short = SPEC.replace("repeats = 2", "repeats = 2\ntriage = { total = '10s' }");
-        assert!(plan(&short).unwrap_err().to_string().contains("must be above"));
-        assert!(
-            complaint(&SPEC.replace("name = 'b'", "name = 'b'\nhunt = { depth = 4 }"))
-                .contains("are for hunts")
-        );
+
         let spec = read(SPEC).unwrap();
         assert!(spec.keys_at("large").unwrap_err().to_string().contains("it has small"));
-        let endless = SPEC.replace("solver-budget = '10s', ", "");
         let mut none = plan(SPEC).unwrap();
         none.repeats = 0;
         assert!(none.check().unwrap_err().to_string().contains("1 repeat or more"));
         let mut last = plan(SPEC).unwrap();
         last.seed = u64::MAX;
         assert!(last.check().unwrap_err().to_string().contains("a smaller seed"));
-        assert!(plan(&endless).unwrap_err().to_string().contains("would never end"));
     }
 }

@@ -7,6 +7,7 @@ use toml::Spanned;
 use toml::de::{DeTable, Deserializer};
 
 use crate::experiments::ExperimentError;
+use msf_support::storage::RecordError;
 
 pub(in crate::experiments) struct Document<'a> {
     pub(in crate::experiments) path: &'a Path,
@@ -21,8 +22,7 @@ impl Document<'_> {
         path: &Path,
         use_it: impl FnOnce(Document<'_>) -> Result<T, ExperimentError>,
     ) -> Result<T, ExperimentError> {
-        let text = msf_smt::text::read_settings(path)
-            .map_err(|source| ExperimentError::Read { path: path.to_owned(), source })?;
+        let text = msf_smt::text::read_settings(path).map_err(RecordError::read(path))?;
         let table = DeTable::parse(&text).map_err(|error| unparsed(path, error))?;
         use_it(Document { path, text: &text, table })
     }

@@ -15,38 +15,13 @@ pub(crate) fn a12(xs: &[f64], ys: &[f64]) -> Option<f64> {
     (pairs > 0).then(|| sum / pairs as f64)
 }
 
-/// How large a difference is, in Vargha and Delaney's words.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Magnitude {
-    /// A12 within 0.06 of 0.5.
-    Negligible,
-    /// Within 0.14.
-    Small,
-    /// Within 0.21.
-    Medium,
-    /// Beyond.
-    Large,
-}
-
-impl Magnitude {
-    /// The word.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Magnitude::Negligible => "negligible",
-            Magnitude::Small => "small",
-            Magnitude::Medium => "medium",
-            Magnitude::Large => "large",
-        }
-    }
-}
-
-/// The word for an A12.
-pub(crate) fn magnitude(a12: f64) -> Magnitude {
+/// How large the difference of an A12 is, in Vargha and Delaney's words.
+pub(crate) fn magnitude(a12: f64) -> &'static str {
     match (a12 - 0.5).abs() {
-        distance if distance < 0.06 => Magnitude::Negligible,
-        distance if distance < 0.14 => Magnitude::Small,
-        distance if distance < 0.21 => Magnitude::Medium,
-        _ => Magnitude::Large,
+        ..0.06 => "negligible",
+        ..0.14 => "small",
+        ..0.21 => "medium",
+        _ => "large",
     }
 }
 
@@ -59,8 +34,8 @@ mod tests {
         assert_eq!(a12(&[2.0, 3.0], &[1.0, 2.0]), Some(3.5 / 4.0));
         assert_eq!(a12(&[1.0], &[1.0]), Some(0.5));
         assert_eq!(a12(&[], &[1.0]), None);
-        assert_eq!(magnitude(0.5), Magnitude::Negligible);
-        assert_eq!(magnitude(0.36), Magnitude::Medium);
-        assert_eq!(magnitude(0.9), Magnitude::Large);
+        assert_eq!(magnitude(0.5), "negligible");
+        assert_eq!(magnitude(0.36), "medium");
+        assert_eq!(magnitude(0.9), "large");
     }
 }

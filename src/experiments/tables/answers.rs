@@ -1,9 +1,7 @@
 //! On how many fresh formulas each solver crashes or is wrong (`FuzzSMT`'s Tables 1 and 2), and
 //! each finding.
 
-use std::collections::BTreeMap;
-
-use super::layout::{NONE, Table, grouped};
+use super::layout::{Table, grouped, or_none};
 use crate::defects::hunt::outcome::Outcome;
 use crate::defects::oracle::correctness::FindingKind;
 use crate::experiments::{
@@ -104,8 +102,7 @@ impl<'a> Answered<'a> {
 
     /// A table of all runs, one row each, for those who compute on.
     pub(super) fn runs_table(&self) -> Table {
-        let mut table = Table::of_runs();
-        table
+        Table::of_runs()
             .fill(&self.runs)
             .store("arm", |(task, _)| &task.arm.name)
             .store("repeat", |(task, _)| task.repeat)
@@ -115,8 +112,8 @@ impl<'a> Answered<'a> {
             .store("findings", |(_, it)| it.defects.len())
             .store("solver_seconds", |(_, it)| it.tally.solver_seconds)
             .store("minimising_seconds", |(_, it)| it.tally.minimising_seconds)
-            .store("wall_seconds", |(_, it)| it.wall_seconds);
-        table
+            .store("wall_seconds", |(_, it)| it.wall_seconds)
+            .finish()
     }
 }
 
@@ -135,119 +132,82 @@ pub(super) fn tables(answered: &Answered<'_>) -> [Table; 2] {
     [answers(answered), findings(answered)]
 }
 
+/// What a solver came to in each arm, here or in the paper.
+struct Row {
+    solver: String,
+    is_ours: bool,
+    by_arm: Vec<Option<Counts>>,
+}
+
 fn answers(answered: &Answered<'_>) -> Table {
     let arms = &answered.plan.arms;
-    let mut headings = vec!["Solver".to_owned()];
-    headings.extend(
-        arms.iter()
-            .flat_map(|arm| ["crash", "wrong"].map(|what| format!("{}: {what}", arm.label()))),
-    );
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for name in answered.names() {
-        let mut row = vec![name.clone()];
-        for arm in arms {
-            let counts = answered.counts(arm, &name);
-            row.extend(cells(counts));
-            if let Some(Counts {
-                formulas,
-                answered,
-                timeouts,
-                crashes,
-                wrong,
-                invalid_models,
-                undecided,
-            }) = counts
-            {
-                let numbers =
-                    [formulas, answered, timeouts, crashes, wrong, invalid_models, undecided];
-                let texts = [name.clone(), arm.name.clone(), "ours".to_owned()];
-                records.push(
-                    texts.into_iter().chain(numbers.map(|number| number.to_string())).collect(),
-                );
-            }
+    let mut rows = Vec::new();
+    for solver in answered.names() {
+        let by_arm = arms.iter().map(|arm| answered.counts(arm, &solver)).collect();
+        rows.push(Row { solver, is_ours: true, by_arm });
+    }
+    // The papers' solvers stand in the order in which the arms name them first.
+    for PublishedSolver { name, .. } in
+        arms.iter().flat_map(|arm| &arm.published).flat_map(|it| &it.solvers)
+    {
+        if rows.iter().all(|row| row.is_ours || row.solver != *name) {
+            let by_arm = arms.iter().map(|arm| published(arm, name)).collect();
+            rows.push(Row { solver: name.clone(), is_ours: false, by_arm });
         }
-        rows.push(row);
     }
-    for (name, by_arm) in published(arms) {
-        let mut row = vec![format!("{name} (paper)")];
-        for arm in arms {
-            let Some((formulas, solver)) = by_arm.get(arm.name.as_str()) else {
-                row.extend([NONE.to_owned(), NONE.to_owned()]);
-                continue;
-            };
-            row.extend([solver.crash, solver.wrong].map(count));
-            let texts =
-                [name.to_owned(), arm.name.clone(), "paper".to_owned(), formulas.to_string()];
-            let numbers =
-                [String::new(), String::new(), solver.crash.to_string(), solver.wrong.to_string()];
-            records.push(
-                texts.into_iter().chain(numbers).chain([String::new(), String::new()]).collect(),
-            );
-        }
-        rows.push(row);
+
+    let title = "Formulas on which each solver crashes, or is wrong";
+    let mut table = Table::new("answers", title, &note(answered));
+    let mut columns = table.fill(&rows);
+    columns.show("Solver", |it| it.solver.clone() + if it.is_ours { "" } else { " (paper)" });
+    for (index, arm) in arms.iter().enumerate() {
+        // Nothing is said of a solver that answered no formula.
+        let said =
+            |row: &Row| row.by_arm[index].filter(|it| !row.is_ours || it.answered + it.crashes > 0);
+        columns.show(&format!("{}: crash", arm.label()), |row| {
+            or_none(said(row), |it| count(it.crashes))
+        });
+        columns.show(&format!("{}: wrong", arm.label()), |row| or_none(said(row), describe_wrong));
     }
-    Table {
-        name: "answers".into(),
-        title: "Formulas on which each solver crashes, or is wrong".into(),
-        note: note(answered),
-        headings,
-        rows,
-        columns: [
-            "solver",
-            "arm",
-            "source",
-            "formulas",
-            "answered",
-            "timeouts",
-            "crash",
-            "wrong",
-            "invalid_model",
-            "undecided",
-        ]
-        .map(str::to_owned)
-        .into(),
-        records,
-    }
+
+    let asked = rows.iter().flat_map(|row| {
+        arms.iter().zip(&row.by_arm).filter_map(move |(arm, counts)| Some((row, arm, (*counts)?)))
+    });
+    table
+        .fill(asked)
+        .store("solver", |(row, ..)| &row.solver)
+        .store("arm", |(_, arm, _)| &arm.name)
+        .store("source", |(row, ..)| if row.is_ours { "ours" } else { "paper" })
+        .store("formulas", |(.., it)| it.formulas)
+        .store_some("answered", |(row, _, it)| row.is_ours.then_some(it.answered))
+        .store_some("timeouts", |(row, _, it)| row.is_ours.then_some(it.timeouts))
+        .store("crash", |(.., it)| it.crashes)
+        .store("wrong", |(.., it)| it.wrong)
+        .store_some("invalid_model", |(row, _, it)| row.is_ours.then_some(it.invalid_models))
+        .store_some("undecided", |(row, _, it)| row.is_ours.then_some(it.undecided))
+        .finish()
 }
 
 fn count(number: u64) -> String {
     grouped(number as f64, 0)
 }
 
-/// Crashes, and wrong answers; nothing of a solver that answered no formula.
-fn cells(counts: Option<Counts>) -> [String; 2] {
-    let Some(counts) = counts else { return [NONE.to_owned(), NONE.to_owned()] };
-    let Counts { answered, crashes, wrong, invalid_models, undecided, .. } = counts;
-    if answered + crashes == 0 {
-        return [NONE.to_owned(), NONE.to_owned()];
-    }
+fn describe_wrong(Counts { wrong, invalid_models, undecided, .. }: Counts) -> String {
     let besides = [(invalid_models, "models"), (undecided, "undecided")];
     let besides = besides.iter().filter(|(number, _)| *number > 0);
-    let wrong = besides
-        .fold(count(wrong), |text, (number, what)| format!("{text} + {} {what}", count(*number)));
-    [count(crashes), wrong]
+    besides.fold(count(wrong), |text, (number, what)| format!("{text} + {} {what}", count(*number)))
 }
 
-/// What the paper says of a solver, by arm: the formulas that it was asked about, and the rest.
-type ByArm<'a> = BTreeMap<&'a str, (u64, &'a PublishedSolver)>;
-
-/// The papers' solvers in the order in which the arms name them first, and what is said of each by
-/// arm.
-fn published(arms: &[Arm]) -> Vec<(&str, ByArm<'_>)> {
-    let mut all: Vec<(&str, ByArm<'_>)> = Vec::new();
-    for (arm, Published { formulas, solvers }) in
-        arms.iter().filter_map(|arm| Some((arm, arm.published.as_ref()?)))
-    {
-        for solver in solvers {
-            let place =
-                all.iter().position(|(name, _)| *name == solver.name).unwrap_or_else(|| {
-                    all.push((&solver.name, BTreeMap::new()));
-                    all.len() - 1
-                });
-            all[place].1.insert(&arm.name, (*formulas, solver));
-        }
-    }
-    all
+/// What the paper says of a solver in an arm.
+fn published(arm: &Arm, name: &str) -> Option<Counts> {
+    let Published { formulas, solvers } = arm.published.as_ref()?;
+    let solver = solvers.iter().rfind(|it| it.name == name)?;
+    Some(Counts {
+        formulas: *formulas,
+        crashes: solver.crash,
+        wrong: solver.wrong,
+        ..Counts::default()
+    })
 }
 
 fn note(answered: &Answered<'_>) -> String {
@@ -277,8 +237,7 @@ fn findings(answered: &Answered<'_>) -> Table {
     let runs = answered.runs.iter();
     let all = runs.flat_map(|(task, outcome)| outcome.defects.iter().map(move |it| (task, it)));
 
-    let mut table = Table::new("findings", "Reduced findings", note);
-    table
+    Table::new("findings", "Reduced findings", note)
         .fill(all)
         .add("Finding", "finding", |(task, it)| format!("{task}/{}", it.number))
         .add("Kind", "kind", |(_, it)| it.kind)
@@ -286,6 +245,6 @@ fn findings(answered: &Answered<'_>) -> Table {
         .add("Like", "like", |(_, it)| it.like.as_deref().unwrap_or_default())
         .add_count("Times", "times", |(_, it)| it.times)
         .add_count("Bytes as found", "bytes_before", |(_, it)| it.bytes_before as u64)
-        .add_count("Bytes", "bytes", |(_, it)| it.bytes as u64);
-    table
+        .add_count("Bytes", "bytes", |(_, it)| it.bytes as u64)
+        .finish()
 }

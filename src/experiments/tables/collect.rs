@@ -1,16 +1,11 @@
 //! The finished searches of an experiment, by arm.
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use super::census;
-use super::column::Column;
 use super::filling::Filling;
 use super::layout::Table;
-use super::measure::{MEASURES, Measure, TRIAGE_MEASURES};
-use crate::experiments::{
-    Arm, Census, ExperimentError, ExperimentFolder, Plan, RunMeasures, Searches,
-};
+use super::measure::{MEASURES, Measure, TRIAGE_MEASURES, of_census};
+use crate::experiments::{Arm, ExperimentError, ExperimentFolder, Plan, RunMeasures, Searches};
 
 /// The finished runs of one arm.
 #[derive(Clone, Debug)]
@@ -19,14 +14,17 @@ pub(crate) struct ArmRuns<'a> {
     pub(crate) arm: &'a Arm,
     /// Its runs: the repeat, the run directory, the numbers.
     pub(crate) runs: Vec<(u32, PathBuf, RunMeasures)>,
-    /// By the repeat.
-    pub(crate) censuses: BTreeMap<u32, Census>,
 }
 
 impl ArmRuns<'_> {
     /// The values of a measure, one for each run that measured it.
     pub(crate) fn values(&self, measure: &Measure) -> Vec<f64> {
         self.runs.iter().filter_map(|(_, _, run)| (measure.of)(run)).collect()
+    }
+
+    /// What the paper found.
+    pub(super) fn published(&self, measure: &Measure) -> Option<f64> {
+        (measure.paper)(&self.arm.paper?)
     }
 }
 
@@ -48,16 +46,12 @@ impl<'a> Collected<'a> {
         searches: &'a Searches,
     ) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
-        let mut arms: Vec<ArmRuns<'_>> = plan
-            .arms
-            .iter()
-            .map(|arm| ArmRuns { arm, runs: Vec::new(), censuses: BTreeMap::new() })
-            .collect();
+        let mut arms: Vec<ArmRuns<'_>> =
+            plan.arms.iter().map(|arm| ArmRuns { arm, runs: Vec::new() }).collect();
         for task in folder.finished_tasks()? {
             let root = folder.run_of(&task);
             let measures = RunMeasures::read(&root)?;
             if let Some(own) = arms.iter_mut().find(|each| each.arm.name == task.arm.name) {
-                own.censuses.extend(Census::read(&root)?.map(|census| (task.repeat, census)));
                 own.runs.push((task.repeat, root, measures));
             }
         }
@@ -89,7 +83,6 @@ impl<'a> Collected<'a> {
 /// A table of all runs, one row each, for those who compute on.
 pub(super) fn runs_table(collected: &Collected<'_>) -> Table {
     let triage: &[Measure] = if collected.searches.triages() { &TRIAGE_MEASURES } else { &[] };
-    let optional = triage.iter().map(Column::of_measure).chain(census::columns(collected.searches));
     let arms = collected.arms.iter();
     let runs =
         arms.flat_map(|arm| arm.runs.iter().map(move |(repeat, _, run)| (arm, *repeat, run)));
@@ -108,8 +101,8 @@ pub(super) fn runs_table(collected: &Collected<'_>) -> Table {
         .store("core_seconds", |(.., run)| run.core_seconds)
         .store("solved_in_a_second", |(.., run)| run.solved_in_a_second)
         .store("solved", |(.., run)| run.solved);
-    for it in optional {
-        columns.store_some(it.key, |(arm, repeat, run)| it.value(run, arm.censuses.get(&repeat)));
+    for measure in triage.iter().copied().chain(of_census(collected.searches)) {
+        columns.store_some(measure.key, |(.., run)| (measure.of)(run));
     }
     table
 }

@@ -1,11 +1,10 @@
 //! Every arm against the baseline, one table a measure: medians with their intervals, and whether
 //! they differ.
 
-use super::census;
 use super::collect::Collected;
-use super::column::Column;
 use super::layout::{Table, or_none};
-use super::measure::Measure;
+use super::measure::{Measure, of_census};
+use crate::experiments::Arm;
 use crate::experiments::statistics::{a12, holm, magnitude, median, median_interval, rank_sum};
 
 /// What arms are compared by.
@@ -22,95 +21,89 @@ const COMPARED: [Measure; 8] = [
 
 /// The tables.
 pub(super) fn tables(collected: &Collected<'_>) -> Vec<Table> {
-    let measures = COMPARED.iter().map(Column::of_measure);
-    let columns = measures.chain(census::columns(collected.searches));
+    let measures = COMPARED.into_iter().chain(of_census(collected.searches));
     let mut tables = Vec::from_iter(distinct_table(collected));
-    tables.extend(columns.map(|column| table(collected, &column)));
+    tables.extend(measures.map(|measure| table(collected, &measure)));
     tables
 }
 
 /// The table of distinct defects; none if runs are not triaged.
 pub(super) fn distinct_table(collected: &Collected<'_>) -> Option<Table> {
-    collected.searches.triages().then(|| table(collected, &Column::of_measure(&Measure::DISTINCT)))
+    collected.searches.triages().then(|| table(collected, &Measure::DISTINCT))
 }
 
 /// The word for an A12. With a single run on one side, even noise mostly gives a large one.
 fn effect_in_words(effect: Option<f64>, fewest_runs: usize) -> &'static str {
     match effect {
-        Some(effect) if fewest_runs > 1 => magnitude(effect).name(),
+        Some(effect) if fewest_runs > 1 => magnitude(effect),
         _ => "",
     }
 }
 
-fn table(collected: &Collected<'_>, column: &Column) -> Table {
+/// An arm beside the baseline, which itself has no test and no effect.
+struct Row<'a> {
+    arm: &'a Arm,
+    runs: usize,
+    median: Option<f64>,
+    interval: Option<[f64; 2]>,
+    u: Option<f64>,
+    p: Option<f64>,
+    holm: Option<f64>,
+    effect: Option<f64>,
+}
+
+fn table(collected: &Collected<'_>, measure: &Measure) -> Table {
     let baseline = collected.baseline();
-    let of_baseline = column.values(baseline);
-    let is_baseline = |name: &str| name == baseline.arm.name;
-    let tests: Vec<_> = collected
-        .arms
-        .iter()
-        .map(|arm| {
-            let values = column.values(arm);
-            let test = rank_sum(&values, &of_baseline).filter(|_| !is_baseline(&arm.arm.name));
-            let effect = a12(&values, &of_baseline).filter(|_| !is_baseline(&arm.arm.name));
-            (arm, values, test, effect)
-        })
-        .collect();
-    let ps: Vec<f64> = tests.iter().filter_map(|(_, _, test, _)| test.map(|test| test.p)).collect();
-    let mut corrected = holm(&ps).into_iter();
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
-    for (arm, values, test, effect) in tests {
-        let (median, interval) = (median(&values), median_interval(&values));
-        let holm = test.and_then(|_| corrected.next());
-        let text = |value: Option<f64>| or_none(value, |value| column.text(value));
-        let share =
-            |value: Option<f64>| value.map_or_else(String::new, |value| format!("{value:.3}"));
-        let chance = |p: Option<f64>| match p {
-            Some(p) if p < 0.001 => "<0.001".to_owned(),
-            p => share(p),
-        };
-        rows.push(vec![
-            arm.arm.label().to_owned(),
-            values.len().to_string(),
-            text(median),
-            interval.map_or_else(String::new, |it| {
-                format!("{} – {}", text(Some(it.low)), text(Some(it.high)))
-            }),
-            test.map_or_else(String::new, |test| format!("{:.1}", test.u)),
-            chance(test.map(|test| test.p)),
-            chance(holm),
-            share(effect),
-            effect_in_words(effect, values.len().min(of_baseline.len())).to_owned(),
-        ]);
-        let number = |value: Option<f64>| value.map_or_default(|value| value.to_string());
-        records.push(vec![
-            arm.arm.name.clone(),
-            values.len().to_string(),
-            number(median),
-            number(interval.map(|it| it.low)),
-            number(interval.map(|it| it.high)),
-            number(test.map(|test| test.u)),
-            number(test.map(|test| test.p)),
-            number(holm),
-            number(effect),
-        ]);
+    let of_baseline = baseline.values(measure);
+    let mut rows = Vec::new();
+    for arm in &collected.arms {
+        let values = arm.values(measure);
+        let is_other = arm.arm.name != baseline.arm.name;
+        let test = rank_sum(&values, &of_baseline).filter(|_| is_other);
+        rows.push(Row {
+            arm: arm.arm,
+            runs: values.len(),
+            median: median(&values),
+            interval: median_interval(&values).map(|it| [it.low, it.high]),
+            u: test.map(|test| test.u),
+            p: test.map(|test| test.p),
+            holm: None,
+            effect: a12(&values, &of_baseline).filter(|_| is_other),
+        });
     }
-    let headings =
-        ["Method", "Runs", "Median", "95 % interval", "U", "p", "p (Holm)", "A12", "Effect"];
-    Table {
-        name: format!("compare-{}", column.key.replace('_', "-")),
-        title: format!("{} against {}", column.heading, baseline.arm.label()),
-        note: "Median with the 95 % percentile-bootstrap interval; two-sided Mann-Whitney U test, \
-               its p also corrected for the number of arms (Holm); A12: the probability that a \
-               run of the method has the larger value (Vargha and Delaney; 0.5 is no difference)."
-            .into(),
-        headings: headings.map(str::to_owned).into(),
-        rows,
-        columns: ["arm", "runs", "median", "low", "high", "u", "p", "p_holm", "a12"]
-            .map(str::to_owned)
-            .into(),
-        records,
+
+    let corrected = holm(&Vec::from_iter(rows.iter().filter_map(|it| it.p)));
+    for (row, p) in rows.iter_mut().filter(|it| it.p.is_some()).zip(corrected) {
+        row.holm = Some(p);
     }
+
+    let name = format!("compare-{}", measure.key.replace('_', "-"));
+    let title = format!("{} against {}", measure.heading(collected.searches), baseline.arm.label());
+    let note = "Median with the 95 % percentile-bootstrap interval; two-sided Mann-Whitney U test, \
+                its p also corrected for the number of arms (Holm); A12: the probability that a \
+                run of the method has the larger value (Vargha and Delaney; 0.5 is no difference).";
+    let text = |value: f64| measure.text(value);
+    let chance = |p: f64| if p < 0.001 { "<0.001".to_owned() } else { format!("{p:.3}") };
+    Table::new(&name, &title, note)
+        .fill(&rows)
+        .show("Method", |it| it.arm.label())
+        .store("arm", |it| &it.arm.name)
+        .add("Runs", "runs", |it| it.runs)
+        .show("Median", |it| or_none(it.median, text))
+        .store_some("median", |it| it.median)
+        .show("95 % interval", |it| it.interval.map_or_default(|ends| ends.map(text).join(" – ")))
+        .store_some("low", |it| Some(it.interval?[0]))
+        .store_some("high", |it| Some(it.interval?[1]))
+        .show("U", |it| it.u.map_or_default(|u| format!("{u:.1}")))
+        .store_some("u", |it| it.u)
+        .show("p", |it| it.p.map_or_default(chance))
+        .store_some("p", |it| it.p)
+        .show("p (Holm)", |it| it.holm.map_or_default(chance))
+        .store_some("p_holm", |it| it.holm)
+        .show("A12", |it| it.effect.map_or_default(|effect| format!("{effect:.3}")))
+        .store_some("a12", |it| it.effect)
+        .show("Effect", |it| effect_in_words(it.effect, it.runs.min(of_baseline.len())))
+        .finish()
 }
 
 #[cfg(test)]

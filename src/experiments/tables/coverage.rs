@@ -2,7 +2,7 @@
 //! does not.
 
 use super::covering::{Covering, CoveringArm, Sum};
-use super::layout::{NONE, Table, grouped, halves, or_none};
+use super::layout::{Table, grouped, halves, or_none};
 use crate::experiments::ExperimentError;
 use crate::experiments::arm::PaperRow;
 use crate::experiments::statistics::median;
@@ -106,8 +106,8 @@ type Pair<'a> = (&'a CoveringArm<'a>, &'a CoveringArm<'a>);
 /// All three tables.
 pub(super) fn tables(covering: &Covering<'_>) -> Result<[Table; 3], ExperimentError> {
     // Sets of different builds were refused when they were read.
-    let beyond = only_here(covering)
-        .map_err(|error| ExperimentError::Coverage { reason: error.to_string() })?;
+    let beyond =
+        only_here(covering).map_err(|error| ExperimentError::Refused(error.to_string()))?;
     Ok([shares(covering), beyond, gains(covering)])
 }
 
@@ -172,47 +172,41 @@ fn refusals(covering: &Covering<'_>) -> String {
 
 /// What each arm covers that each other one does not.
 fn only_here(covering: &Covering<'_>) -> Result<Table, CoverageError> {
-    let (mut rows, mut records) = (Vec::new(), Vec::new());
+    let mut all = Vec::new();
     for one in &covering.arms {
-        let mut row = vec![one.arm.label().to_owned()];
-        for other in &covering.arms {
-            if one.arm.name == other.arm.name {
-                row.push(NONE.to_owned());
-                continue;
-            }
-            let beyond: Vec<CoverageTotals> = pairs(one, other)
-                .map(|(one, other)| one.covered.beyond(&other.covered))
-                .collect::<Result<_, _>>()?;
+        for other in covering.arms.iter().filter(|other| other.arm.name != one.arm.name) {
+            let beyond = pairs(one, other).map(|(one, other)| one.covered.beyond(&other.covered));
+            let beyond: Vec<CoverageTotals> = beyond.collect::<Result<_, _>>()?;
             let counts = KINDS.map(|kind| {
-                beyond.iter().map(|totals| (kind.share)(totals).covered as f64).collect::<Vec<_>>()
+                Vec::from_iter(beyond.iter().map(|it| (kind.share)(it).covered as f64))
             });
-            let [lines, functions, branches] = counts.each_ref().map(|counts| median(counts));
-            row.push(or_none(lines, halves));
-            let least = counts[0].iter().copied().reduce(f64::min);
-            let mut record =
-                vec![one.arm.name.clone(), other.arm.name.clone(), beyond.len().to_string()];
-            record.extend(
-                [lines, least, functions, branches]
-                    .map(|value| value.map_or_default(|it| it.to_string())),
-            );
-            records.push(record);
+            all.push(((&one.arm.name, &other.arm.name), counts));
         }
-        rows.push(row);
     }
-    let labels = covering.arms.iter().map(|arm| arm.arm.label().to_owned());
-    Ok(Table {
-        name: "only-here".into(),
-        title: "Lines that the row's arm covers and the column's does not".into(),
-        note: "Medians over the repeats. Two arms are complementary if each covers lines that the \
-               other misses."
-            .into(),
-        headings: ["only in".to_owned()].into_iter().chain(labels).collect(),
-        rows,
-        columns: ["arm", "other", "repeats", "lines", "least_lines", "functions", "branches"]
-            .map(str::to_owned)
-            .into(),
-        records,
-    })
+
+    let title = "Lines that the row's arm covers and the column's does not";
+    let note = "Medians over the repeats. Two arms are complementary if each covers lines that the \
+                other misses.";
+    let mut table = Table::new("only-here", title, note);
+    let mut columns = table.fill(&covering.arms);
+    columns.show("only in", |one| one.arm.label());
+    for other in &covering.arms {
+        columns.show(other.arm.label(), |one| {
+            let found = all.iter().find(|(names, _)| *names == (&one.arm.name, &other.arm.name));
+            or_none(found.and_then(|(_, [lines, ..])| median(lines)), halves)
+        });
+    }
+
+    Ok(table
+        .fill(&all)
+        .store("arm", |((one, _), _)| one)
+        .store("other", |((_, other), _)| other)
+        .store("repeats", |(_, [lines, ..])| lines.len())
+        .store_some("lines", |(_, [lines, ..])| median(lines))
+        .store_some("least_lines", |(_, [lines, ..])| lines.iter().copied().reduce(f64::min))
+        .store_some("functions", |(_, [_, functions, _])| median(functions))
+        .store_some("branches", |(_, [.., branches])| median(branches))
+        .finish())
 }
 
 /// By how much later arms cover more than earlier ones, and whether they do in each repeat.

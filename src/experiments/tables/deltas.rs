@@ -11,47 +11,20 @@ use crate::experiments::{Arm, Defect};
 /// The most formulas of one bug class that count, as in the paper.
 const MOST_OF_A_CLASS: usize = 50;
 
-/// A row of the paper's Table 3. What its text does not say is `None`.
-struct PaperRow {
-    solver: &'static str,
-    formulas: u32,
-    classes: u32,
-    /// Seconds: the mean, the median.
-    seconds: (f64, Option<f64>),
-    /// Bytes after delta debugging, likewise.
-    bytes: (f64, Option<f64>),
-    /// Percent of the bytes, likewise.
-    reduction: (f64, Option<f64>),
-}
-
-/// Table 3, first the formulas without division, then those with a guarded one.
-const PAPER: [PaperRow; 9] = [
-    row("CVC3 1.5", [139, 9], (172.0, Some(14.0)), (2429.0, Some(918.0)), (98.0, None)),
-    row("MathSAT 4.2.3", [50, 1], (10.0, None), (611.0, None), (97.0, None)),
-    row("OpenSMT", [154, 4], (5.0, Some(2.0)), (492.0, None), (96.0, None)),
-    row("Spear 2.7", [6, 1], (5.0, None), (401.0, None), (96.0, None)),
-    row("Sword smt-comp", [1, 1], (4.0, None), (135.0, None), (99.0, None)),
-    row("Beaver 1.1 rc1, division", [469, 12], (5.0, None), (319.0, None), (98.0, None)),
-    row(
-        "MathSAT 4.2.3, division",
-        [190, 5],
-        (58.0, Some(13.0)),
-        (3709.0, Some(715.0)),
-        (76.0, Some(91.0)),
-    ),
-    row("Spear 2.7, division", [100, 2], (4.0, None), (228.0, None), (99.0, None)),
-    row("Z3 1.2, division", [50, 1], (734.0, Some(648.0)), (254.0, None), (99.0, None)),
+/// The paper's Table 3, first the formulas without division, then those with a guarded one. Each
+/// row has the solver, formulas, classes, seconds, bytes and reduction. A median stands in
+/// parentheses where the paper's text gives it.
+const PAPER: [[&str; 6]; 9] = [
+    ["CVC3 1.5", "139", "9", "172 (14)", "2429 (918)", "98 %"],
+    ["MathSAT 4.2.3", "50", "1", "10", "611", "97 %"],
+    ["OpenSMT", "154", "4", "5 (2)", "492", "96 %"],
+    ["Spear 2.7", "6", "1", "5", "401", "96 %"],
+    ["Sword smt-comp", "1", "1", "4", "135", "99 %"],
+    ["Beaver 1.1 rc1, division", "469", "12", "5", "319", "98 %"],
+    ["MathSAT 4.2.3, division", "190", "5", "58 (13)", "3709 (715)", "76 % (91 %)"],
+    ["Spear 2.7, division", "100", "2", "4", "228", "99 %"],
+    ["Z3 1.2, division", "50", "1", "734 (648)", "254", "99 %"],
 ];
-
-const fn row(
-    solver: &'static str,
-    [formulas, classes]: [u32; 2],
-    seconds: (f64, Option<f64>),
-    bytes: (f64, Option<f64>),
-    reduction: (f64, Option<f64>),
-) -> PaperRow {
-    PaperRow { solver, formulas, classes, seconds, bytes, reduction }
-}
 
 /// What one arm made of the formulas of one defect.
 struct Reduced<'a> {
@@ -147,36 +120,29 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         .add("c", "classes", |it| it.classes)
         .show("bytes", |it| rounded(mean(&it.before), 0))
         .store_some("bytes_before_mean", |it| mean(&it.before))
-        .show("t in s", |it| pair(mean(&it.seconds), median(&it.seconds), 1, ""))
+        .show("t in s", |it| pair(&it.seconds, 1, ""))
         .store_some("seconds_mean", |it| mean(&it.seconds))
         .store_some("seconds_median", |it| median(&it.seconds))
-        .show("s in bytes", |it| pair(mean(&it.after), median(&it.after), 0, ""))
+        .show("s in bytes", |it| pair(&it.after, 0, ""))
         .store_some("bytes_mean", |it| mean(&it.after))
         .store_some("bytes_median", |it| median(&it.after))
-        .show("r", |it| pair(mean(&it.reduction), median(&it.reduction), 1, " %"))
+        .show("r", |it| pair(&it.reduction, 1, " %"))
         .store_some("reduction_percent_mean", |it| mean(&it.reduction))
         .store_some("reduction_percent_median", |it| median(&it.reduction))
         .store_some("candidates_mean", |it| mean(&it.candidates));
 
-    for PaperRow { solver, formulas, classes, seconds, bytes, reduction } in &PAPER {
-        table.rows.push(vec![
-            format!("paper: {solver}"),
-            "DeltaSMT".to_owned(),
-            formulas.to_string(),
-            classes.to_string(),
-            NONE.to_owned(),
-            pair(Some(seconds.0), seconds.1, 0, ""),
-            pair(Some(bytes.0), bytes.1, 0, ""),
-            pair(Some(reduction.0), reduction.1, 0, " %"),
-        ]);
+    for [solver, formulas, classes, seconds, bytes, reduction] in PAPER {
+        let name = format!("paper: {solver}");
+        let row = [name.as_str(), "DeltaSMT", formulas, classes, NONE, seconds, bytes, reduction];
+        table.rows.push(row.map(str::to_owned).into());
     }
     table
 }
 
 /// A mean with its median in parentheses, if there is one.
-fn pair(mean: Option<f64>, median: Option<f64>, digits: usize, unit: &str) -> String {
-    let mean = rounded(mean, digits) + unit;
-    match median {
+fn pair(values: &[f64], digits: usize, unit: &str) -> String {
+    let mean = rounded(mean(values), digits) + unit;
+    match median(values) {
         Some(median) => format!("{mean} ({median:.digits$}{unit})"),
         None => mean,
     }

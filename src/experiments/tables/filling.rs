@@ -5,17 +5,14 @@ use std::fmt::Display;
 use super::layout::{Table, grouped};
 
 /// Adds columns to a table, with one cell for each item.
-pub(in crate::experiments) struct Filling<'t, T> {
+pub(crate) struct Filling<'t, T> {
     table: &'t mut Table,
     items: Vec<T>,
 }
 
 impl Table {
     /// What people read and the CSV file may each be filled from other items.
-    pub(in crate::experiments) fn fill<T: Copy>(
-        &mut self,
-        items: impl IntoIterator<Item = T>,
-    ) -> Filling<'_, T> {
+    pub(crate) fn fill<T: Copy>(&mut self, items: impl IntoIterator<Item = T>) -> Filling<'_, T> {
         Filling { table: self, items: items.into_iter().collect() }
     }
 }
@@ -62,6 +59,11 @@ impl<T: Copy> Filling<'_, T> {
         count: impl Fn(T) -> u64,
     ) -> &mut Self {
         self.show(heading, |item| grouped(count(item) as f64, 0)).store(key, &count)
+    }
+
+    /// Takes the table, so that one expression can make and fill it.
+    pub(crate) fn finish(&mut self) -> Table {
+        std::mem::take(self.table)
     }
 }
 

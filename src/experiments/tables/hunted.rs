@@ -108,8 +108,7 @@ impl<'a> Hunted<'a> {
 
     /// A table of all runs, one row each, for those who compute on.
     pub(super) fn runs_table(&self) -> Table {
-        let mut table = Table::of_runs();
-        table
+        Table::of_runs()
             .fill(&self.runs)
             .store("arm", |run| &run.task.arm.name)
             .store("defect", |run| &run.defect.name)
@@ -125,7 +124,7 @@ impl<'a> Hunted<'a> {
             .store_some("assertions", |run| Some(run.after?.assertions))
             .store_some("depth", |run| Some(run.after?.depth))
             .store_some("minimising_seconds", |run| run.minimising_seconds)
-            .store_some("external_ended", |run| Some(&run.external.as_ref()?.ended));
-        table
+            .store_some("external_ended", |run| Some(&run.external.as_ref()?.ended))
+            .finish()
     }
 }

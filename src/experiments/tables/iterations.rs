@@ -2,7 +2,7 @@
 //! Figs. 4 and 5).
 
 use super::hunted::{FinishedHunt, Hunted};
-use super::layout::{NONE, Table, grouped, halves};
+use super::layout::{Table, grouped, halves, or_none};
 use crate::experiments::statistics::median;
 use crate::experiments::{Arm, Defect};
 use msf_support::duration::format_duration;
@@ -53,69 +53,60 @@ pub(super) fn tables(hunted: &Hunted<'_>) -> [Table; 2] {
         let arms = hunted.plan.arms.iter().filter(|arm| bounds(arm) == Some((depth, assertions)));
         Cell::of(&arms.flat_map(|arm| hunted.of(&arm.name, defect)).collect::<Vec<_>>())
     };
-    let mut headings = vec!["Defect".to_owned(), "Depth".to_owned()];
-    headings.extend(assertions.iter().map(|assertions| format!("{assertions} assertions")));
-    let (mut scripts, mut seconds) = ((Vec::new(), Vec::new()), (Vec::new(), Vec::new()));
+
+    let mut rows = Vec::new();
     let each = hunted.hunts.defects.iter().map(Some).filter(|_| hunted.hunts.defects.len() > 1);
     for defect in [None].into_iter().chain(each) {
-        let name = defect.map_or("all", |defect| defect.name.as_str());
         for &depth in &depths {
-            let cells: Vec<Cell> =
-                assertions.iter().map(|&assertions| cell(defect, depth, assertions)).collect();
-            let row = |text: &dyn Fn(&Cell) -> String| {
-                [name.to_owned(), depth.to_string()]
-                    .into_iter()
-                    .chain(cells.iter().map(text))
-                    .collect::<Vec<_>>()
-            };
-            scripts.0.push(row(&|cell| said(cell, cell.scripts.map(halves))));
-            seconds
-                .0
-                .push(row(&|cell| said(cell, cell.seconds.map(|seconds| grouped(seconds, 2)))));
-            for (cell, assertions) in cells.iter().zip(&assertions) {
-                let number = |value: Option<f64>| value.map_or_default(|value| value.to_string());
-                let start = [
-                    name.to_owned(),
-                    depth.to_string(),
-                    assertions.to_string(),
-                    cell.runs.to_string(),
-                ];
-                let record =
-                    |value| [&start[..], &[cell.found.to_string(), number(value)]].concat();
-                scripts.1.push(record(cell.scripts));
-                seconds.1.push(record(cell.seconds));
-            }
+            let cells: Vec<_> =
+                assertions.iter().map(|&it| (it, cell(defect, depth, it))).collect();
+            rows.push((defect.map_or("all", |defect| defect.name.as_str()), depth, cells));
         }
     }
-    let table = |name: &str, title: &str, note: String, column, (rows, records)| Table {
-        name: name.into(),
-        title: title.into(),
-        note,
-        headings: headings.clone(),
-        rows,
-        columns: ["defect", "depth", "assertions", "runs", "found", column]
-            .map(str::to_owned)
-            .into(),
-        records,
-    };
+
     let what = "by the bounds of depth (rows) and assertions (columns)";
     let of_all = |depth, assertions| cell(None, depth, assertions).scripts;
+    let scripts = Table::new(
+        "iterations",
+        &format!("Scripts until a defect is found, {what}"),
+        &(note(hunted) + &gain(&depths, &assertions, of_all)),
+    );
+    let title = format!("CPU seconds of the solver until a defect is found, {what}");
+    let seconds = Table::new("iteration-seconds", &title, &note(hunted));
     [
-        table(
-            "iterations",
-            &format!("Scripts until a defect is found, {what}"),
-            note(hunted) + &gain(&depths, &assertions, of_all),
-            "median_instances",
-            scripts,
-        ),
-        table(
-            "iteration-seconds",
-            &format!("CPU seconds of the solver until a defect is found, {what}"),
-            note(hunted),
-            "median_seconds",
-            seconds,
-        ),
+        fill(scripts, &rows, "median_instances", |it| it.scripts, halves),
+        fill(seconds, &rows, "median_seconds", |it| it.seconds, |it| grouped(it, 2)),
     ]
+}
+
+/// A defect, a depth, and a cell for each bound of assertions.
+type Row<'a> = (&'a str, u32, Vec<(u32, Cell)>);
+
+fn fill(
+    mut table: Table,
+    rows: &[Row<'_>],
+    key: &str,
+    value: fn(&Cell) -> Option<f64>,
+    text: fn(f64) -> String,
+) -> Table {
+    let mut columns = table.fill(rows);
+    columns.show("Defect", |(name, ..)| name).show("Depth", |(_, depth, _)| depth);
+    for (index, (assertions, _)) in rows.iter().take(1).flat_map(|row| &row.2).enumerate() {
+        columns.show(&format!("{assertions} assertions"), |(.., cells)| {
+            let (_, cell) = &cells[index];
+            said(cell, or_none(value(cell), text))
+        });
+    }
+
+    table
+        .fill(rows.iter().flat_map(|row| row.2.iter().map(move |it| (row, it))))
+        .store("defect", |((name, ..), _)| name)
+        .store("depth", |((_, depth, _), _)| depth)
+        .store("assertions", |(_, (assertions, _))| assertions)
+        .store("runs", |(_, (_, cell))| cell.runs)
+        .store("found", |(_, (_, cell))| cell.found)
+        .store_some(key, |(_, (_, cell))| value(cell))
+        .finish()
 }
 
 fn note(hunted: &Hunted<'_>) -> String {
@@ -151,7 +142,6 @@ fn gain(depths: &[u32], assertions: &[u32], median: impl Fn(u32, u32) -> Option<
     )
 }
 
-fn said(cell: &Cell, value: Option<String>) -> String {
-    let value = value.unwrap_or_else(|| NONE.to_owned());
+fn said(cell: &Cell, value: String) -> String {
     if cell.found < cell.runs { format!("{value} ({}/{})", cell.found, cell.runs) } else { value }
 }

@@ -14,14 +14,15 @@ const MOST_LINES: usize = 52;
 
 /// The whole table, for `\input`.
 pub(super) fn tabulars(table: &Table) -> String {
-    let blocks = split_columns(table);
-    format!("% {}\n{}", table.title.replace('\n', " "), render(table, &blocks, &table.rows))
+    let widths = measure_columns(table);
+    format!("% {}\n{}", table.title.replace('\n', " "), render(table, &widths, &table.rows))
 }
 
 /// The table with its caption, in as many floats as its rows need.
 pub(crate) fn floats(table: &Table) -> String {
-    let blocks = split_columns(table);
-    let widest = (0..table.headings.len()).map(|it| measure_column(table, it)).fold(1.0, f64::max);
+    let widths = measure_columns(table);
+    let blocks = split_columns(&widths);
+    let widest = widths.iter().copied().fold(1.0, f64::max);
     let lines_of_row = blocks.len() * (widest / WIDEST_CELL).ceil() as usize;
     let rows = (MOST_LINES.saturating_sub(3 * blocks.len()) / lines_of_row).max(1);
 
@@ -34,7 +35,7 @@ pub(crate) fn floats(table: &Table) -> String {
             ),
             _ => escape(&format!("{}, continued.", table.title)),
         };
-        let body = render(table, &blocks, rows);
+        let body = render(table, &widths, rows);
         format!(
             "\\begin{{table*}}[!tp]\n\\centering\n\\caption{{{caption}}}\n\\smallskip\n{body}\\end{{table*}}\n"
         )
@@ -43,12 +44,12 @@ pub(crate) fn floats(table: &Table) -> String {
 }
 
 /// The columns after the first, in blocks that fit beside it.
-fn split_columns(table: &Table) -> Vec<Range<usize>> {
-    let width = |column| measure_column(table, column).min(WIDEST_CELL);
+fn split_columns(widths: &[f64]) -> Vec<Range<usize>> {
+    let width = |column: usize| widths[column].min(WIDEST_CELL);
     let mut blocks = vec![Range { start: 1, end: 1 }];
     let mut used = width(0);
 
-    for column in 1..table.headings.len() {
+    for column in 1..widths.len() {
         used += GAP + width(column);
         match blocks.last_mut() {
             Some(block) if used <= PAGE => block.end += 1,
@@ -61,8 +62,8 @@ fn split_columns(table: &Table) -> Vec<Range<usize>> {
     blocks
 }
 
-fn render(table: &Table, blocks: &[Range<usize>], rows: &[Vec<String>]) -> String {
-    let align = |column| match measure_column(table, column) {
+fn render(table: &Table, widths: &[f64], rows: &[Vec<String>]) -> String {
+    let align = |column: usize| match widths[column] {
         WIDEST_CELL.. => format!("p{{{WIDEST_CELL}pt}}"),
         _ if column == 0 => "l".to_owned(),
         _ => "r".to_owned(),
@@ -84,13 +85,13 @@ fn render(table: &Table, blocks: &[Range<usize>], rows: &[Vec<String>]) -> Strin
         )
     };
 
-    let blocks: Vec<String> = blocks.iter().map(render_block).collect();
+    let blocks: Vec<String> = split_columns(widths).iter().map(render_block).collect();
     let blocks = blocks.join("\\par\\medskip\n");
     format!("{{\\footnotesize\\setlength{{\\tabcolsep}}{{{}pt}}%\n{blocks}}}\n", GAP / 2.0)
 }
 
-/// About the points of its widest cell in Computer Modern of 8 pt. Times is narrower.
-fn measure_column(table: &Table, column: usize) -> f64 {
+/// About the points of each column's widest cell in Computer Modern of 8 pt. Times is narrower.
+fn measure_columns(table: &Table) -> Vec<f64> {
     let measure = |letter| match letter {
         '.' | ',' | ':' | ';' | 'i' | 'l' => 2.4,
         ' ' | '-' | 'j' | 'f' => 2.85,
@@ -101,8 +102,14 @@ fn measure_column(table: &Table, column: usize) -> f64 {
         'a'..='z' => 4.73,
         _ => 6.65,
     };
-    let cells = table.rows.iter().chain([&table.headings]).filter_map(|row| row.get(column));
-    cells.map(|cell| without_math(cell).chars().map(measure).sum()).fold(0.0, f64::max)
+    // The first column is set even if the table has none.
+    let mut widths = vec![0.0; table.headings.len().max(1)];
+    for row in table.rows.iter().chain([&table.headings]) {
+        for (width, cell) in widths.iter_mut().zip(row) {
+            *width = f64::max(*width, without_math(cell).chars().map(measure).sum());
+        }
+    }
+    widths
 }
 
 /// The parts of a text, and whether each is math. Math stands between two `$`, and neither begins
@@ -177,7 +184,7 @@ mod tests {
             columns.show("Lines", |()| "25,130.0 (21,188.5)");
         }
 
-        assert_eq!(split_columns(&table), [1..7, 7..10]);
+        assert_eq!(split_columns(&measure_columns(&table)), [1..7, 7..10]);
         assert_eq!(tabulars(&table).matches("mine &").count(), 60);
         assert_eq!(floats(&table).matches(r"\begin{table*}").count(), 2);
     }

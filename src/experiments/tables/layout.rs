@@ -1,7 +1,5 @@
 //! A table of texts, and how it is written: Markdown for people, LaTeX for papers, CSV for scripts.
 
-use std::fmt::Write;
-
 use statrs::statistics::Statistics;
 
 use super::latex;
@@ -10,7 +8,7 @@ use msf_support::markdown::{plain, plain_cell};
 use msf_support::{number, spreadsheet};
 
 /// A table.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Table {
     /// Its name in files.
     pub name: String,
@@ -32,20 +30,17 @@ pub(crate) struct Table {
 impl Table {
     /// A table without columns.
     pub(in crate::experiments) fn new(name: &str, title: &str, note: &str) -> Table {
-        Table {
-            name: name.to_owned(),
-            title: title.to_owned(),
-            note: note.to_owned(),
-            headings: Vec::new(),
-            rows: Vec::new(),
-            columns: Vec::new(),
-            records: Vec::new(),
-        }
+        Table { name: name.into(), title: title.into(), note: note.into(), ..Table::default() }
     }
 
     /// A table for all runs, one record each, for those who compute on: it is written as CSV alone.
     pub(in crate::experiments) fn of_runs() -> Table {
         Table::new("runs", "", "")
+    }
+
+    /// The CSV file.
+    pub(crate) fn csv(&self) -> Vec<u8> {
+        spreadsheet::csv(&self.columns, &self.records)
     }
 
     /// The table as JSON: its title and note, and one object a row, with the columns of the CSV
@@ -97,7 +92,7 @@ impl Format {
     pub(crate) fn of(self, table: &Table) -> String {
         match self {
             Format::Markdown => markdown(table),
-            Format::Csv => csv(table),
+            Format::Csv => String::from_utf8(table.csv()).unwrap_or_default(),
             Format::Latex => latex::tabulars(table),
         }
     }
@@ -126,6 +121,11 @@ pub(super) fn grouped(value: f64, digits: usize) -> String {
     number::grouped(&format!("{value:.digits$}"))
 }
 
+/// A number without the zeros at the end of its decimals.
+pub(crate) fn trim_zeros(number: &str) -> &str {
+    if number.contains('.') { number.trim_end_matches('0').trim_end_matches('.') } else { number }
+}
+
 /// A mean, and the standard deviation if there are several values.
 pub(super) fn with_spread(values: &[f64], text: impl Fn(f64) -> String) -> String {
     let spread =
@@ -138,14 +138,9 @@ pub(super) fn halves(value: f64) -> String {
     grouped(value, usize::from(value.fract() > 0.0))
 }
 
-/// Writes into a string, which cannot fail.
-macro_rules! add {
-    ($text:expr, $($arguments:tt)*) => { { let _ = writeln!($text, $($arguments)*); } };
-}
-
 fn markdown(table: &Table) -> String {
     let escape = |text: &String| plain_cell(text);
-    let all: Vec<Vec<String>> = [&table.headings]
+    let mut all: Vec<Vec<String>> = [&table.headings]
         .into_iter()
         .chain(&table.rows)
         .map(|row| row.iter().map(escape).collect())
@@ -153,35 +148,24 @@ fn markdown(table: &Table) -> String {
     let width =
         |column: usize| all.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).max(3);
     let widths: Vec<usize> = (0..table.headings.len()).map(width).collect();
-    let mut text = String::new();
-    add!(text, "### {}\n", plain(&table.title));
-    if !table.note.is_empty() {
-        add!(text, "{}\n", plain(&table.note));
-    }
-    for (index, row) in all.iter().enumerate() {
+
+    let render_row = |row: &Vec<String>| {
         let cell = |(column, cell): (usize, &String)| {
             let width = widths[column];
             // The first column is text, the others are numbers.
             if column == 0 { format!("{cell:<width$}") } else { format!("{cell:>width$}") }
         };
-        add!(text, "| {} |", row.iter().enumerate().map(cell).collect::<Vec<_>>().join(" | "));
-        if index == 0 {
-            let rule = |(column, &width): (usize, &usize)| match column {
-                0 => "-".repeat(width),
-                _ => "-".repeat(width - 1) + ":",
-            };
-            add!(
-                text,
-                "| {} |",
-                widths.iter().enumerate().map(rule).collect::<Vec<_>>().join(" | ")
-            );
-        }
-    }
-    text
-}
+        format!("| {} |\n", row.iter().enumerate().map(cell).collect::<Vec<_>>().join(" | "))
+    };
+    let rule = |(column, width): (usize, &usize)| {
+        "-".repeat(width - 1) + if column == 0 { "-" } else { ":" }
+    };
+    all.insert(1, widths.iter().enumerate().map(rule).collect());
 
-fn csv(table: &Table) -> String {
-    String::from_utf8(spreadsheet::csv(&table.columns, &table.records)).unwrap_or_default()
+    let note =
+        if table.note.is_empty() { String::new() } else { format!("{}\n\n", plain(&table.note)) };
+    let rows: String = all.iter().map(render_row).collect();
+    format!("### {}\n\n{note}{rows}", plain(&table.title))
 }
 
 #[cfg(test)]
@@ -220,6 +204,11 @@ mod tests {
     fn title_and_note_are_no_markup() {
         let hostile = Table { title: "<b>".into(), note: "<i> [a](b)".into(), ..table() };
         assert!(Format::Markdown.of(&hostile).starts_with("### &lt;b>\n\n&lt;i> [a]\\(b)\n"));
+    }
+
+    #[test]
+    fn only_decimals_lose_their_zeros() {
+        assert_eq!(["100", "100.0", "1,200.50"].map(trim_zeros), ["100", "100", "1,200.5"]);
     }
 
     #[test]

@@ -1,9 +1,7 @@
 //! The papers' tables, ours beside theirs, as Markdown, LaTeX and CSV.
 
 mod answers;
-mod census;
 mod collect;
-mod column;
 mod comparison;
 mod coverage;
 mod covering;
@@ -23,33 +21,30 @@ mod sizes;
 mod solved;
 mod thirds;
 
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-pub(crate) use collect::Collected;
 pub(super) use layout::rounded;
-pub(crate) use layout::{Format, Table};
+pub(crate) use layout::{Format, Table, trim_zeros};
 pub(crate) use results::Choice;
 
 use super::ExperimentError;
 use super::compute::Compute;
 use super::folder::{ExperimentFolder, names};
+use super::grid::swept_keys;
 use super::{Arm, Hunts, Searches};
 use answers::Answered;
+use collect::Collected;
 use covering::Covering;
 use hunted::Hunted;
 
-/// The tables of an experiment, and the finished runs that they are made of.
+/// The tables of an experiment.
 #[derive(Clone, Debug)]
-pub(crate) struct Tables<'a> {
-    folder: &'a ExperimentFolder,
+pub(crate) struct Tables {
     /// The numbers of each run. It is written as CSV alone.
     runs: Table,
     /// The tables, in the order of the plan.
     pub all: Vec<Table>,
     pub(super) summary: Option<Summary>,
-    /// The runs, if they are searches.
-    collected: Option<Collected<'a>>,
 }
 
 /// A kind's own form of its result, for the output of `experiment run`.
@@ -61,40 +56,41 @@ pub(super) struct Summary {
     pub(super) file: Option<(&'static str, String)>,
 }
 
-impl<'a> Tables<'a> {
+impl Tables {
     /// Reads the finished runs, and makes the tables of them.
-    pub(crate) fn of(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
-        folder.plan.kind.tables(folder)
+    pub(crate) fn of(folder: &ExperimentFolder) -> Result<Self, ExperimentError> {
+        Self::chosen(folder, &Choice::default())
     }
 
-    pub(super) fn new(folder: &'a ExperimentFolder, all: Vec<Table>, mut runs: Table) -> Self {
-        add_swept_settings(&mut runs, &folder.plan.arms);
-        Tables { folder, runs, all, summary: None, collected: None }
-    }
-
-    /// Gives the table `results` the user's columns.
-    pub(crate) fn choose(mut self, choice: &Choice) -> Result<Self, ExperimentError> {
-        let place = self.all.iter().position(|table| table.name == results::NAME);
-        match (place, &self.collected) {
-            (Some(place), Some(collected)) => {
-                let chosen = results::tables(collected, choice)?;
-                self.all.splice(place..place + chosen.len(), chosen);
-            }
-            _ if *choice != Choice::default() => return Err(ExperimentError::NoResults),
-            _ => {}
+    /// The same with the user's columns in the table `results`.
+    pub(crate) fn chosen(
+        folder: &ExperimentFolder,
+        choice: &Choice,
+    ) -> Result<Self, ExperimentError> {
+        let mut tables = folder.plan.kind.tables(folder, choice)?;
+        if *choice != Choice::default() && tables.all.iter().all(|it| it.name != results::NAME) {
+            return Err(ExperimentError::NoResults);
         }
-        Ok(self)
+
+        add_swept_settings(&mut tables.runs, &folder.plan.arms);
+        Ok(tables)
+    }
+
+    pub(super) fn new(all: Vec<Table>, runs: Table) -> Self {
+        Tables { runs, all, summary: None }
     }
 
     pub(super) fn of_searches(
-        folder: &'a ExperimentFolder,
-        searches: &'a Searches,
+        folder: &ExperimentFolder,
+        searches: &Searches,
+        choice: &Choice,
     ) -> Result<Self, ExperimentError> {
-        let (collected, wanted, mut all) =
-            (Collected::read(folder, searches)?, &folder.plan.compute, Vec::new());
+        let collected = Collected::read(folder, searches)?;
+        let wanted = &folder.plan.compute;
+        let mut all = Vec::new();
         for compute in wanted {
             match compute {
-                Compute::Results => all.extend(results::tables(&collected, &Choice::default())?),
+                Compute::Results => all.extend(results::tables(&collected, choice)?),
                 Compute::Thirds => all.push(thirds::table(&collected)?),
                 Compute::Comparison => all.extend(comparison::tables(&collected)),
                 Compute::Relative => all.push(relative::table(&collected)),
@@ -107,23 +103,22 @@ impl<'a> Tables<'a> {
                 _ => {}
             }
         }
-        let tables = Tables::new(folder, all, collect::runs_table(&collected));
-        Ok(Tables { collected: Some(collected), ..tables })
+        Ok(Tables::new(all, collect::runs_table(&collected)))
     }
 
-    pub(super) fn of_coverage(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
+    pub(super) fn of_coverage(folder: &ExperimentFolder) -> Result<Self, ExperimentError> {
         let covering = Covering::read(folder)?;
         let all = if folder.plan.compute.contains(&Compute::Coverage) {
             coverage::tables(&covering)?.into()
         } else {
             Vec::new()
         };
-        Ok(Tables::new(folder, all, covering.runs_table()))
+        Ok(Tables::new(all, covering.runs_table()))
     }
 
     pub(super) fn of_hunts(
-        folder: &'a ExperimentFolder,
-        hunts: &'a Hunts,
+        folder: &ExperimentFolder,
+        hunts: &Hunts,
     ) -> Result<Self, ExperimentError> {
         let (wanted, mut all) = (&folder.plan.compute, Vec::new());
         if hunts.defects.is_empty() {
@@ -131,7 +126,7 @@ impl<'a> Tables<'a> {
             if wanted.contains(&Compute::Answers) {
                 all.extend(answers::tables(&answered));
             }
-            return Ok(Tables::new(folder, all, answered.runs_table()));
+            return Ok(Tables::new(all, answered.runs_table()));
         }
         let hunted = Hunted::read(folder, hunts)?;
         for compute in wanted {
@@ -143,7 +138,7 @@ impl<'a> Tables<'a> {
                 _ => {}
             }
         }
-        Ok(Tables::new(folder, all, hunted.runs_table()))
+        Ok(Tables::new(all, hunted.runs_table()))
     }
 
     /// What `experiment run` prints: the summary, or else the first table.
@@ -158,22 +153,20 @@ impl<'a> Tables<'a> {
 
     /// Writes them below the experiment's folder: `tables/tables.md`, a `.tex` and a `.csv` for
     /// each, and `runs.csv`, the numbers of each run. Returns what was written.
-    pub(crate) fn write(&self) -> Result<Vec<PathBuf>, ExperimentError> {
+    pub(crate) fn write(&self, folder: &ExperimentFolder) -> Result<Vec<PathBuf>, ExperimentError> {
         let write = |name: &str, text: String| {
-            self.folder.write(&Path::new(names::TABLES).join(name), text.as_bytes())
+            folder.write(&Path::new(names::TABLES).join(name), text.as_bytes())
         };
         let mut written = vec![write("tables.md", Format::Markdown.document(&self.all))?];
         for table in &self.all {
             for format in [Format::Csv, Format::Latex] {
-                written.push(write(
-                    &format!("{}.{}", table.name, format.extension()),
-                    format.of(table),
-                )?);
+                let name = format!("{}.{}", table.name, format.extension());
+                written.push(write(&name, format.of(table))?);
             }
         }
         written.push(write("runs.csv", Format::Csv.of(&self.runs))?);
         if let Some(Summary { file: Some((name, text)), .. }) = &self.summary {
-            written.push(self.folder.write(Path::new(name), text.as_bytes())?);
+            written.push(folder.write(Path::new(name), text.as_bytes())?);
         }
         Ok(written)
     }
@@ -181,8 +174,7 @@ impl<'a> Tables<'a> {
 
 /// Adds a column for each to a table whose rows begin with their arm's name.
 fn add_swept_settings(runs: &mut Table, arms: &[Arm]) {
-    let keys: BTreeSet<&String> = arms.iter().flat_map(|arm| arm.swept.keys()).collect();
-    for key in keys {
+    for key in swept_keys(arms.iter().map(|arm| &arm.swept)) {
         let name = key.replace(['-', '.'], "_");
         // `generations` is both a setting and a measure.
         runs.columns.push(if runs.columns.contains(&name) { format!("set_{name}") } else { name });

@@ -23,8 +23,7 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         hunted.finished()
     );
 
-    let mut table = Table::new("rediscovered", "Known defects that were rediscovered (RQ2)", &note);
-    table
+    Table::new("rediscovered", "Known defects that were rediscovered (RQ2)", &note)
         .fill(known)
         .add("Defect", "defect", |it| &it.name)
         .add("Solver", "solver", |it| &it.solver)
@@ -36,8 +35,8 @@ pub(super) fn table(hunted: &Hunted<'_>) -> Table {
         .add_count("Fixed: sat", "fixed_sat", |it| sum(it, sat_when_fixed))
         .add_count("Runs that find it again", "runs_again", |it| {
             sum(it, |run| (sat_when_fixed(run) > 0).into())
-        });
-    table
+        })
+        .finish()
 }
 
 fn findings(run: &FinishedHunt<'_>) -> u64 {

@@ -36,7 +36,9 @@ pub(super) fn table(collected: &Collected<'_>) -> Table {
         let baseline = own(collected.baseline()).filter(|value| *value != 0.0);
         let relative = |arm: &ArmRuns<'_>| Some(own(arm)? / baseline?);
         columns
-            .show(&measure.heading(), |arm| or_none(own(arm), |it| measure.text(it)))
+            .show(&measure.heading(collected.searches), |arm| {
+                or_none(own(arm), |it| measure.text(it))
+            })
             .store_some(measure.key, own)
             .show("relative", |arm| rounded(relative(arm), 2))
             .store_some(relative_key, relative);

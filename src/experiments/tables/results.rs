@@ -1,10 +1,8 @@
 //! The paper's Table I with its own numbers beside ours, and a second table with our columns.
 
-use super::census;
 use super::collect::{ArmRuns, Collected};
-use super::column::Column;
-use super::layout::{Table, or_none, with_spread};
-use super::measure::Measure;
+use super::layout::{Table, or_none, trim_zeros, with_spread};
+use super::measure::{Meaning, Measure, of_census};
 use crate::experiments::ExperimentError;
 use crate::experiments::statistics::mean;
 use msf_support::duration::format_duration;
@@ -45,31 +43,29 @@ pub(super) fn tables(
     choice: &Choice,
 ) -> Result<[Table; 2], ExperimentError> {
     let Collected { plan, searches, .. } = collected;
-    let papers = PAPERS.each_ref().map(Column::of_measure);
-    let others = OTHERS.each_ref().map(Column::of_measure);
-    let mut ours: Vec<Column> = OURS.iter().map(Column::of_measure).collect();
-    ours.extend(searches.triages().then(|| Column::of_measure(&Measure::DISTINCT)));
-    ours.extend(census::columns(searches));
+    let mut ours = OURS.to_vec();
+    ours.extend(searches.triages().then_some(Measure::DISTINCT));
+    ours.extend(of_census(searches));
 
-    let all = || papers.iter().chain(&ours).chain(&others);
+    let all = || PAPERS.iter().chain(&ours).chain(&OTHERS);
     let find = |name: &String| {
         all().find(|it| it.key == name).ok_or_else(|| ExperimentError::NoColumn {
             name: name.clone(),
             columns: all().map(|it| it.key).collect::<Vec<_>>().join(", "),
         })
     };
-    let mut chosen: Vec<&Column> = choice.columns.iter().map(find).collect::<Result<_, _>>()?;
-    let unstored = others.iter().filter(|it| choice.columns.iter().any(|name| name == it.key));
+    let mut chosen: Vec<&Measure> = choice.columns.iter().map(find).collect::<Result<_, _>>()?;
+    let unstored = OTHERS.iter().filter(|it| choice.columns.iter().any(|name| name == it.key));
     if chosen.is_empty() {
-        chosen.extend(&papers);
+        chosen.extend(&PAPERS);
     }
 
     let mut results = show(Table::new(NAME, &plan.title, ""), collected, &chosen, choice.spread);
     let (usual, optional) = ours.split_at(OURS.len());
-    store(&mut results, collected, papers.iter().chain(usual));
+    store(&mut results, collected, PAPERS.iter().chain(usual));
     let mut columns = results.fill(&collected.arms);
-    for column in &papers {
-        columns.store_some(&format!("paper_{}", column.key), |arm| column.published(arm));
+    for column in &PAPERS {
+        columns.store_some(&format!("paper_{}", column.key), |arm| arm.published(column));
     }
     store(&mut results, collected, optional.iter().chain(unstored));
 
@@ -79,15 +75,15 @@ pub(super) fn tables(
     Ok([results, further])
 }
 
-fn store<'a>(table: &mut Table, collected: &Collected<'_>, all: impl Iterator<Item = &'a Column>) {
+fn store<'a>(table: &mut Table, collected: &Collected<'_>, all: impl Iterator<Item = &'a Measure>) {
     let mut columns = table.fill(&collected.arms);
     for column in all {
-        columns.store_some(column.key, |arm| mean(&column.values(arm)));
+        columns.store_some(column.key, |arm| mean(&arm.values(column)));
     }
 }
 
 /// Adds what people read, with a note on just these columns.
-fn show(mut table: Table, collected: &Collected<'_>, shown: &[&Column], spread: bool) -> Table {
+fn show(mut table: Table, collected: &Collected<'_>, shown: &[&Measure], spread: bool) -> Table {
     let arms = &collected.arms;
     let mut columns = table.fill(arms);
     columns.show("Method", |it| it.arm.label()).store("arm", |it| &it.arm.name);
@@ -101,10 +97,10 @@ fn show(mut table: Table, collected: &Collected<'_>, shown: &[&Column], spread: 
         "the runs".to_owned()
     };
     for column in shown {
-        columns.show(&column.heading, |arm| render_cell(column, arm, spread));
+        columns.show(&column.heading(collected.searches), |arm| render_cell(column, arm, spread));
     }
 
-    let is_published = |it: &&Column| collected.arms.iter().any(|arm| it.published(arm).is_some());
+    let is_published = |it: &&Measure| collected.arms.iter().any(|arm| arm.published(it).is_some());
     let mut sentences = vec![format!(
         "Means over {runs}{}{}.",
         if spread { " ± their standard deviation" } else { "" },
@@ -116,46 +112,28 @@ fn show(mut table: Table, collected: &Collected<'_>, shown: &[&Column], spread: 
     Table { note: sentences.join(" "), ..table }
 }
 
-fn explain(column: &Column, collected: &Collected<'_>) -> Option<String> {
-    let Collected { plan, searches, arms } = collected;
-    let has_paper = arms.iter().any(|arm| column.published(arm).is_some());
-    let of_paper = |limit| if has_paper { format!(" (the paper: {limit})") } else { String::new() };
-
-    let meaning = match column.key {
-        "total_lines" => "lines of the target that a whole search ran".to_owned(),
-        "mean_lines" => "lines that a script of the result set runs".to_owned(),
-        "mean_t_score" => {
-            let configs = arms.iter().filter_map(|it| searches.config(it.arm, plan.seed).ok());
-            let limit = format_duration(configs.map(|it| it.limit).max()?);
-            format!("Eq. 1, at a limit of at most {limit}{}", of_paper("5s"))
+fn explain(measure: &Measure, collected: &Collected<'_>) -> Option<String> {
+    let title = measure.title;
+    Some(match measure.meaning {
+        Meaning::Unsaid => return None,
+        Meaning::Words(words) => format!("{title}: {words}."),
+        Meaning::AtLimit(words, limit, theirs) => {
+            let has_paper = collected.arms.iter().any(|arm| arm.published(measure).is_some());
+            let theirs = if has_paper { format!(" (the paper: {theirs})") } else { String::new() };
+            format!("{title}: {words} {}{theirs}.", format_duration(limit(collected)?))
         }
-        "timeouts" => {
-            let limit = format_duration(searches.measure_limit);
-            format!(
-                "scripts of the result set that the target does not answer in {limit}{}",
-                of_paper("40m")
-            )
+        Meaning::OfRelease(_) => {
+            "Other releases run the result set at the limit of the search.".into()
         }
-        "mean_complexity" => "Eq. 2".to_owned(),
-        "defects" => "timeouts that the reference answers in a tenth of their limit".to_owned(),
-        "core_seconds" => "all CPU time, with the runs that a search is not charged for".to_owned(),
-        "distinct" => "causes that the triage confirmed within its budget".to_owned(),
-        "causes_kept" => "defects among the result set's slow scripts".to_owned(),
-        "causes_found" => "defects among all slow scripts".to_owned(),
-        "timeouts_before" | "timeouts_after" => {
-            return Some("Other releases run the result set at the limit of the search.".into());
-        }
-        _ => return None,
-    };
-    Some(format!("{}: {meaning}.", column.heading.split(" (").next()?))
+    })
 }
 
-fn render_cell(column: &Column, arm: &ArmRuns<'_>, spread: bool) -> String {
-    let values = column.values(arm);
-    let text = |value| column.text(value);
+fn render_cell(measure: &Measure, arm: &ArmRuns<'_>, spread: bool) -> String {
+    let values = arm.values(measure);
+    let text = |value| measure.text(value);
     let ours = if spread { with_spread(&values, text) } else { or_none(mean(&values), text) };
-    let Some(theirs) = column.published(arm).map(text) else { return ours };
+    let Some(theirs) = arm.published(measure).map(text) else { return ours };
 
     // The paper prints no zeros that say nothing.
-    format!("{ours} ({})", theirs.trim_end_matches('0').trim_end_matches('.'))
+    format!("{ours} ({})", trim_zeros(&theirs))
 }

@@ -99,7 +99,7 @@ fn hunts_are_tabulated_from_what_they_recorded() {
     insta::assert_snapshot!(Format::Markdown.document(&tables.all));
     insta::assert_snapshot!("iterations_csv", Format::Csv.of(&tables.all[0]));
     insta::assert_snapshot!("sizes_csv", Format::Csv.of(&tables.all[2]));
-    tables.write().unwrap();
+    tables.write(&folder).unwrap();
     let runs = fs::read_to_string(folder.root().join("tables/runs.csv")).unwrap();
     assert_eq!(runs.lines().count(), 17, "{runs}");
     assert!(runs.contains("\nddsmt,d,1,5,true,3,0.75,300,10,1,30,1,1,2.5,exit code 0\n"), "{runs}");
@@ -213,7 +213,7 @@ fn solvers_are_compared_beside_those_of_the_paper() {
     let tables = Tables::of(&folder).unwrap();
     insta::assert_snapshot!("answers", Format::Markdown.document(&tables.all));
     insta::assert_snapshot!("answers_csv", Format::Csv.of(&tables.all[0]));
-    tables.write().unwrap();
+    tables.write(&folder).unwrap();
     let runs = fs::read_to_string(folder.root().join("tables/runs.csv")).unwrap();
     assert!(runs.contains("\nplain,2,6,40,39,1,2,0,0\n"), "{runs}");
 }

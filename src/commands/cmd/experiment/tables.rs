@@ -31,7 +31,7 @@ pub(crate) struct TablesArgs {
 /// Writes all tables, and prints those that were asked for to `output`.
 pub(super) fn run(args: &TablesArgs, output: &mut dyn Write) -> anyhow::Result<()> {
     let folder = args.which.folder()?;
-    let tables = match Tables::of(&folder) {
+    let tables = match Tables::chosen(&folder, &args.choice) {
         Err(ExperimentError::NothingFinished { path }) if has_archives(&path) => {
             let name = path.file_name().unwrap_or_default().to_string_lossy();
             let experiment = format!("{name}-{}", folder.plan.scale);
@@ -41,7 +41,7 @@ pub(super) fn run(args: &TablesArgs, output: &mut dyn Write) -> anyhow::Result<(
                 path.display()
             )
         }
-        tables => tables?.choose(&args.choice)?,
+        tables => tables?,
     };
     let all = &tables.all;
     let names = || all.iter().map(|table| table.name.as_str()).collect::<Vec<_>>().join(", ");
@@ -52,7 +52,7 @@ pub(super) fn run(args: &TablesArgs, output: &mut dyn Write) -> anyhow::Result<(
     }
     let wanted = |name: &str| args.only.is_empty() || args.only.iter().any(|only| only == name);
     let chosen: Vec<_> = all.iter().filter(|table| wanted(&table.name)).cloned().collect();
-    tables.write()?;
+    tables.write(&folder)?;
     let text = if args.json {
         serde_json::to_string_pretty(&chosen.iter().map(Table::json).collect::<Vec<_>>())? + "\n"
     } else {

@@ -118,7 +118,7 @@ impl RunRequest {
         let overview = Overview::read(folder)?;
         if overview.count(Phase::Finished) > 0 {
             let tables = Tables::of(folder)?;
-            let written = tables.write()?;
+            let written = tables.write(folder)?;
             output
                 .write_all(tables.headline(self.json)?.as_bytes())
                 .context("cannot write the table")?;

@@ -81,7 +81,7 @@ fn arms_are_tabulated_from_what_they_covered() {
         "coverage_csv",
         tables.all.iter().map(|table| Format::Csv.of(table)).collect::<String>()
     );
-    tables.write().unwrap();
+    tables.write(&experiment.folder).unwrap();
     let runs = fs::read_to_string(experiment.folder.root().join("tables/runs.csv")).unwrap();
     assert!(
         runs.contains("\nopfuzz,2,6,2,10,1,2,0,4,1,0,10,0,7,0,0,1,0,2,0,0,0,0,1.5\n"),
