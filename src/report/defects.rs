@@ -1,7 +1,7 @@
 //! The suspicions of performance defects of a study, in the order in which a reader wants to see
 //! them.
 
-use super::figure::{Columns, Data};
+use super::figure::Data;
 use super::study::{Run, Study};
 use crate::fuzzing::record::format::{DefectState, EvaluationRow};
 use crate::fuzzing::record::{DefectRun, RecordedDefect};
@@ -55,25 +55,15 @@ pub(super) fn of_runs(runs: &[Run]) -> (Vec<Suspicion<'_>>, usize) {
         .filter(|(_, defect)| defect.record.state != DefectState::Refuted)
         .map(|(run, defect)| {
             let record = &defect.record;
-            let (target, reference) = (&record.target, &record.reference);
+            let time = |purpose, solver, seconds| {
+                timing(&defect.runs, purpose, solver, seconds, run.limit_seconds())
+            };
             Suspicion {
                 run,
                 defect,
                 evaluation: run.evaluation(record.id),
-                target: timing(
-                    &defect.runs,
-                    "target ",
-                    target,
-                    record.target_seconds,
-                    run.limit_seconds(),
-                ),
-                reference: timing(
-                    &defect.runs,
-                    "reference ",
-                    reference,
-                    record.reference_seconds,
-                    run.limit_seconds(),
-                ),
+                target: time("target ", record.target.as_str(), record.target_seconds),
+                reference: time("reference ", record.reference.as_str(), record.reference_seconds),
             }
         })
         .collect();
@@ -118,7 +108,8 @@ pub(super) fn data(study: &Study) -> Data {
         all.extend(of_runs(&arm.runs).0.into_iter().map(|found| (arm, found)));
     }
 
-    Columns::of(&all)
+    Data::default()
+        .fill(&all)
         .store("arm", |(arm, _)| &arm.name)
         .store("run", |(_, it)| &it.run.label)
         .store("number", |(_, it)| it.defect.record.number)

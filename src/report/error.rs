@@ -57,12 +57,4 @@ pub(crate) enum ReportError {
         "{path} was not written by `report`, and stays as it is: move it, or give another --out"
     )]
     Foreign { path: PathBuf },
-    /// A folder or file cannot be read.
-    #[error("cannot read {path}: {source}")]
-    Read {
-        /// The file.
-        path: PathBuf,
-        /// Why not.
-        source: std::io::Error,
-    },
 }

@@ -58,16 +58,12 @@ impl Releases {
             self.note(&culprit.last_good, false);
         }
         if let Some(onset) = &cause.onset {
-            onset
-                .also_bad
-                .iter()
-                .chain([&onset.bad])
-                .for_each(|version| self.note(version.as_str(), true));
-            onset
-                .also_good
-                .iter()
-                .chain([&onset.good])
-                .for_each(|version| self.note(version.as_str(), false));
+            for version in onset.also_bad.iter().chain([&onset.bad]) {
+                self.note(version.as_str(), true);
+            }
+            for version in onset.also_good.iter().chain([&onset.good]) {
+                self.note(version.as_str(), false);
+            }
         }
     }
 

@@ -10,6 +10,7 @@ use plotters::element::{
     Circle, DashedPathElement, Drawable, PathElement, PointCollection, Polygon, Text,
 };
 use plotters::prelude::{Color, DrawingArea, IntoDrawingArea, TRANSPARENT, TextStyle};
+use plotters::style::FontDesc;
 use plotters::style::text_anchor::{HPos, Pos, VPos};
 use plotters_backend::{
     BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind,
@@ -221,15 +222,6 @@ pub(crate) struct Canvas {
     pub(crate) marks: Rc<RefCell<Vec<Mark>>>,
 }
 
-impl std::fmt::Debug for Canvas {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Canvas")
-            .field("width", &self.width)
-            .field("height", &self.height)
-            .finish_non_exhaustive()
-    }
-}
-
 /// Draws on an area. A recorder takes everything, so that nothing can fail.
 pub(super) fn draw<'a, C: CoordTranslate, B, E>(area: &DrawingArea<Recorder, C>, element: &'a E)
 where
@@ -326,48 +318,34 @@ impl Canvas {
     }
 
     /// Writes a line of text; `place` is on its base line.
-    pub(crate) fn text(
-        &self,
-        place: Point,
-        text: impl Into<String>,
-        size: f64,
-        align: Align,
-        ink: Ink,
-    ) {
-        self.write(place, text.into(), size, align, ink, FontTransform::None);
-    }
-
-    /// Writes a text in as many lines as the canvas's width needs, and returns the last base line.
-    pub(crate) fn paragraph(&self, (left, first): Point, text: &str) -> f64 {
-        let mut y = first - LINE_SPACING;
-        for line in wrap(text, LETTER, self.width - left) {
-            y += LINE_SPACING;
-            self.text((left, y), line, LETTER, Align::Start, Ink::Text);
-        }
-        y.max(first)
-    }
-
-    /// Writes a line of text that runs upwards, its middle at `place`.
-    pub(crate) fn text_upwards(&self, place: Point, text: impl Into<String>, size: f64, ink: Ink) {
-        self.write(place, text.into(), size, Align::Middle, ink, FontTransform::Rotate270);
-    }
-
-    fn write(
-        &self,
-        place: Point,
-        text: String,
-        size: f64,
-        align: Align,
-        ink: Ink,
-        transform: FontTransform,
-    ) {
+    pub(crate) fn text(&self, place: Point, text: impl Into<String>, align: Align, ink: Ink) {
         let anchor = match align {
             Align::Start => HPos::Left,
             Align::Middle => HPos::Center,
             Align::End => HPos::Right,
         };
+        self.write(place, text.into(), letters(LETTER), anchor, ink);
+    }
+
+    /// Writes a text in as many lines as the canvas's width needs, and returns the last base line.
+    pub(crate) fn paragraph(&self, (left, first): Point, text: &str) -> f64 {
+        let mut y = first - LINE_SPACING;
+        for line in wrap(text, self.width - left) {
+            y += LINE_SPACING;
+            self.text((left, y), line, Align::Start, Ink::Text);
+        }
+        y.max(first)
+    }
+
+    /// Writes a line of text that runs upwards, its middle at `place`.
+    pub(crate) fn text_upwards(&self, place: Point, text: &str, size: f64) {
+        let font = letters(size).transform(FontTransform::Rotate270);
+        self.write(place, text.into(), font, HPos::Center, Ink::Text);
+    }
+
+    fn write(&self, place: Point, text: String, font: FontDesc<'_>, anchor: HPos, ink: Ink) {
         let colour = ink.colour();
-        let style = TextStyle::from(letters(size).transform(transform)).color(&colour);
+        let style = TextStyle::from(font).color(&colour);
         draw(&self.area, &Text::new(text, at(place), style.pos(Pos::new(anchor, VPos::Bottom))));
     }
 }

@@ -7,8 +7,7 @@ use plotters::prelude::{Color, DrawingArea};
 use plotters::style::TextStyle;
 
 use super::canvas::{Align, Canvas, Drawing, Point, Recorder, STEPS, draw, draw_line, steps};
-pub(crate) use super::letters::text_width;
-use super::letters::{LINE_SPACING, letters};
+use super::letters::{LINE_SPACING, letters, text_width};
 use super::palette::{Ink, Shape, Stroke};
 use super::scale::Scale;
 
@@ -93,24 +92,18 @@ pub(crate) struct Chart {
     y: Scale,
 }
 
-impl std::fmt::Debug for Chart {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Chart").field("x", &self.x).field("y", &self.y).finish_non_exhaustive()
-    }
-}
-
 impl Chart {
     /// A chart of a width in figure units, with its axes and grid. The legend adds to its height.
     pub(crate) fn new(width: f64, x: &Axis, y: &Axis, legend: &[Entry]) -> Self {
         let (of_x, x_label) = x.labels(if width > 530.0 { 8 } else { 5 });
         let (of_y, y_label) = y.labels(5);
         let labelled = y.scale.ticks(of_y).into_iter().filter(|it| !it.label.is_empty());
-        let widest = labelled.map(|it| text_width(&y_label(&it.value), LETTER)).fold(0.0, f64::max);
+        let widest = labelled.map(|it| text_width(&y_label(&it.value))).fold(0.0, f64::max);
         let left = 32.0 + widest.min(width / 2.0);
 
         let mut canvas = Canvas::of_width(width);
         let top = draw_legend(&canvas, legend) + 10.0;
-        canvas.height = (top + (ASPECT * width).max(text_width(&y.title, LETTER) + 40.0)).round();
+        canvas.height = (top + (ASPECT * width).max(text_width(&y.title) + 40.0)).round();
         let canvas = canvas.part((0.0, 0.0), (width, canvas.height));
 
         let ink = Ink::Text.colour();
@@ -122,9 +115,8 @@ impl Chart {
             .margin_bottom(steps(5.0))
             .margin_left(steps(5.0));
         builder.x_label_area_size(steps(36.0)).y_label_area_size(steps(left - 5.0));
-        let ranges = (x.scale, y.scale);
         // It fails only where the backend does, and a recorder takes everything.
-        let Ok(mut chart) = builder.build_cartesian_2d(ranges.0, ranges.1) else {
+        let Ok(mut chart) = builder.build_cartesian_2d(x.scale, y.scale) else {
             unreachable!("a recorder never fails")
         };
         chart
@@ -182,7 +174,7 @@ impl Chart {
         let (place, top) = self.at((x, self.y.high));
         let (shift, align) =
             if self.x.share(x) > 0.5 { (-5.0, Align::End) } else { (5.0, Align::Start) };
-        self.canvas.text((place + shift, top + 12.0), label, LETTER, align, Ink::Muted);
+        self.canvas.text((place + shift, top + 12.0), label, align, Ink::Muted);
     }
 
     /// Draws a horizontal line through the whole frame, with a label at its left end.
@@ -192,7 +184,7 @@ impl Chart {
         let (left, place) = self.at((self.x.low, y));
         let is_near_the_top = place - self.frame.top < 16.0;
         let shift = if is_near_the_top { 13.0 } else { -5.0 };
-        self.canvas.text((left + 6.0, place + shift), label, LETTER, Align::Start, Ink::Muted);
+        self.canvas.text((left + 6.0, place + shift), label, Align::Start, Ink::Muted);
     }
 }
 
@@ -201,7 +193,7 @@ pub(crate) fn draw_legend(canvas: &Canvas, entries: &[Entry]) -> f64 {
     let mut x = MARGIN;
     let mut y = 10.0;
     for entry in entries {
-        let width = SWATCH + 6.0 + text_width(&entry.label, LETTER);
+        let width = SWATCH + 6.0 + text_width(&entry.label);
         if x > MARGIN && x + width > canvas.width {
             x = MARGIN;
             y += LINE_SPACING;

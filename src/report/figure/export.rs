@@ -83,7 +83,7 @@ mod tests {
         let size = Size::default();
         let picture = |text: &str| {
             let canvas = Canvas::new(size.width(), 30.0);
-            canvas.text((5.0, 15.0), text, 12.0, Align::Start, Ink::Text);
+            canvas.text((5.0, 15.0), text, Align::Start, Ink::Text);
             Picture::of(&write(&canvas.finish(), "a", "", "", Styles::Own)).unwrap()
         };
         assert_ne!(picture("τ 5 s").png().unwrap(), picture("").png().unwrap());

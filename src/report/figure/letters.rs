@@ -1,12 +1,13 @@
 //! The font: it comes with the program, so that text can be measured and drawn on a machine without
 //! fonts.
 
-use std::sync::OnceLock;
+use std::sync::{LazyLock, OnceLock};
 
 use ab_glyph::{Font, FontRef};
 use plotters::style::{FontDesc, FontFamily, FontStyle, register_font};
 
 use super::canvas::STEPS;
+use super::chart::LETTER;
 
 pub(super) const FONT: &[u8] = epaint_default_fonts::UBUNTU_LIGHT;
 /// From one base line to the next, in figure units.
@@ -27,22 +28,24 @@ pub(super) fn letters(size: f64) -> FontDesc<'static> {
 /// The width of the widest letters that a page may show, those of `DejaVu Sans`, over these.
 const WIDER: f64 = 1.15;
 
-/// How wide a text may be, in the unit of `size`.
-pub(crate) fn text_width(text: &str, size: f64) -> f64 {
-    letters(size * LINE).box_size(text).map_or(0.0, |(width, _)| WIDER * f64::from(width) / STEPS)
+/// How wide a text may be, in figure units.
+pub(crate) fn text_width(text: &str) -> f64 {
+    letters(LETTER * LINE).box_size(text).map_or(0.0, |(width, _)| WIDER * f64::from(width) / STEPS)
 }
 
 /// Whether the font has all letters of a text. A picture shows a box for any other.
 pub(crate) fn can_draw(text: &str) -> bool {
-    FontRef::try_from_slice(FONT).is_ok_and(|font| text.chars().all(|it| font.glyph_id(it).0 != 0))
+    static PARSED: LazyLock<Option<FontRef<'static>>> =
+        LazyLock::new(|| FontRef::try_from_slice(FONT).ok());
+    PARSED.as_ref().is_some_and(|font| text.chars().all(|it| font.glyph_id(it).0 != 0))
 }
 
 /// Breaks a text into lines of at most this width, between words and after slashes.
-pub(crate) fn wrap(text: &str, size: f64, width: f64) -> Vec<String> {
+pub(crate) fn wrap(text: &str, width: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_inclusive([' ', '/']) {
         match lines.last_mut() {
-            Some(line) if text_width(&format!("{line}{word}"), size) <= width => *line += word,
+            Some(line) if text_width(&format!("{line}{word}")) <= width => *line += word,
             _ => lines.push(word.to_owned()),
         }
     }

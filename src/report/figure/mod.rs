@@ -2,7 +2,6 @@
 
 pub(crate) mod canvas;
 pub(crate) mod chart;
-mod columns;
 pub(crate) mod export;
 pub(crate) mod letters;
 pub(crate) mod palette;
@@ -11,9 +10,8 @@ pub(crate) mod size;
 pub(crate) mod space;
 pub(crate) mod svg;
 
+pub(crate) use crate::experiments::tables::Table as Data;
 use canvas::Drawing;
-pub(crate) use columns::Columns;
-use msf_support::spreadsheet;
 
 /// A plot.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,30 +26,4 @@ pub(crate) struct Figure {
     pub drawing: Result<Drawing, String>,
     /// The numbers that were plotted.
     pub data: Data,
-}
-
-/// A table of what was plotted.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Data {
-    /// Names of the columns, with units.
-    pub columns: Vec<String>,
-    /// The rows.
-    pub rows: Vec<Vec<String>>,
-}
-
-impl Data {
-    /// A table without rows.
-    pub(crate) fn new(columns: &[&str]) -> Self {
-        Data { columns: columns.iter().map(|&it| it.to_owned()).collect(), rows: Vec::new() }
-    }
-
-    /// Adds a row.
-    pub(crate) fn push<const N: usize>(&mut self, row: [String; N]) {
-        self.rows.push(row.into());
-    }
-
-    /// The table as CSV.
-    pub(crate) fn csv(&self) -> Vec<u8> {
-        spreadsheet::csv(&self.columns, &self.rows)
-    }
 }

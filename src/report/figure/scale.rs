@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use plotters::coord::ranged1d::{KeyPointHint, NoDefaultFormatting, Ranged, ValueFormatter};
 
+use crate::experiments::tables::trim_zeros;
 use msf_support::number;
 
 /// How values are laid out on an axis.
@@ -152,10 +153,8 @@ impl ValueFormatter<f64> for Scale {}
 
 /// The least and the greatest finite value.
 fn extent(values: impl IntoIterator<Item = f64>) -> Option<(f64, f64)> {
-    values.into_iter().filter(|value| value.is_finite()).fold(None, |extent, value| match extent {
-        None => Some((value, value)),
-        Some((low, high)) => Some((low.min(value), high.max(value))),
-    })
+    let finite = values.into_iter().filter(|value| value.is_finite()).map(|value| (value, value));
+    finite.reduce(|(low, high), (value, _)| (low.min(value), high.max(value)))
 }
 
 /// A round step (1, 2 or 5 times a power of ten) that divides a range into some `count` parts.
@@ -183,12 +182,7 @@ pub(crate) fn short(value: f64) -> String {
         return format!("{value}");
     }
     let places = (2 - value.abs().log10().floor() as i32).max(0) as usize;
-    let text = grouped(value, places);
-    if text.contains('.') {
-        text.trim_end_matches('0').trim_end_matches('.').to_owned()
-    } else {
-        text
-    }
+    trim_zeros(&grouped(value, places)).to_owned()
 }
 
 #[cfg(test)]

@@ -82,10 +82,10 @@ pub(crate) fn draw(
     draw_line(plot, corners.map(place).into(), Stroke::solid(Ink::Text, 1.0));
 
     let below = canvas.height - 8.0;
-    canvas.text((MARGIN, below - LINE_SPACING), titles[0], LETTER, Align::Start, Ink::Text);
-    canvas.text((width - MARGIN, below), titles[1], LETTER, Align::End, Ink::Text);
+    canvas.text((MARGIN, below - LINE_SPACING), titles[0], Align::Start, Ink::Text);
+    canvas.text((width - MARGIN, below), titles[1], Align::End, Ink::Text);
     let (x, y) = seen([0.0, 0.0, 0.5]);
-    canvas.text_upwards(((x - 40.0).max(LETTER), y), titles[2], LETTER, Ink::Text);
+    canvas.text_upwards(((x - 40.0).max(LETTER), y), titles[2], LETTER);
 
     let distance = |[x, y, _]: [f64; 3]| y * YAW.cos() - x * YAW.sin();
     points.sort_by(|one, other| distance(other.at).total_cmp(&distance(one.at)));

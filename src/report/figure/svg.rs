@@ -175,7 +175,7 @@ mod tests {
             Stroke::solid(Ink::Series(0), 1.5).dashed(Some((2.0, 1.0))),
         );
         canvas.marker((30.0, 30.0), Shape::Diamond, 10.0, Ink::Alarm, "a & b");
-        canvas.text((1.0, 2.0), "<a> & b", 12.0, Align::End, Ink::Text);
+        canvas.text((1.0, 2.0), "<a> & b", Align::End, Ink::Text);
         let drawing = canvas.finish();
         let svg = write(&drawing, "p", "t", "d", Styles::Own);
         assert!(

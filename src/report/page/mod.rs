@@ -250,7 +250,7 @@ fn render_contradictions(study: &Study) -> Markup {
                 b.alarm { (counted(found.len(), "script")) " have contradicting answers" }
                 ": at least one solver is wrong about each"
             }
-            ul { @for one in found.iter().take(CONTRADICTIONS) { li { (one.words()) } } }
+            ul { @for one in found.iter().take(CONTRADICTIONS) { li { (one.words) } } }
         }
         @if found.len() > CONTRADICTIONS {
             p { "The first " (CONTRADICTIONS) " are listed; scatter.csv has all." }
@@ -303,9 +303,9 @@ fn render_runs(study: &Study) -> Markup {
         .column("generations", |(_, run)| Cell::count(run.generations.len() as u64))
         .column("per minute (clock)", |(_, run)| of_summary(run, |it| it.evaluations_per_minute))
         .column("per CPU minute", |(_, run)| {
-            number(60.0 * run.sums.count as f64 / run.solver_seconds().max(f64::MIN_POSITIVE), 1)
+            number(60.0 * run.sums.count as f64 / run.sums.solver_seconds.max(f64::MIN_POSITIVE), 1)
         })
-        .column("solver CPU [s]", |(_, run)| number(run.solver_seconds(), 0))
+        .column("solver CPU [s]", |(_, run)| number(run.sums.solver_seconds, 0))
         .column("solver share [%]", |(_, run)| of_summary(run, |it| 100.0 * it.solver_share))
         .render()
 }

@@ -14,6 +14,7 @@ use crate::report::escape::join;
 use crate::report::figure::scale::{grouped, short};
 use crate::report::study::{Arm, Run, Study};
 use msf_solvers::solver::answer::Answer;
+use msf_support::number::counted;
 
 /// More invalid evaluations than this share are worth a warning.
 const MANY_INVALID: f64 = 0.1;
@@ -33,7 +34,7 @@ pub(super) fn render(study: &Study, confirmed: usize) -> Markup {
         p { b { (sentence(study, confirmed)) } }
         @if !warnings.is_empty() {
             details open[warnings.len() <= WARNINGS_OPEN] {
-                summary.alarm { (warnings.len()) " " (plural(warnings.len(), "warning")) }
+                summary.alarm { (counted(warnings.len(), "warning")) }
                 ul.warnings { @for warning in &warnings { li { (warning) } } }
             }
         }
@@ -78,31 +79,22 @@ fn numbers(study: &Study, confirmed: usize) -> Vec<(String, String, String)> {
     let solver: f64 = study.runs().map(Run::all_solver_seconds).sum();
     let charged: f64 = study.runs().map(charged).sum();
     let whole = |number: usize| grouped(number as f64, 0);
+    let card = |count: usize, noun: &str, note: String| {
+        (whole(count), format!("{noun}{}", if count == 1 { "" } else { "s" }), note)
+    };
+    let state =
+        if unfinished == 0 { "finished".into() } else { format!("{unfinished} not finished") };
     let mut cards = vec![
-        (
-            whole(runs),
-            plural(runs, "run"),
-            if unfinished == 0 { "finished".into() } else { format!("{unfinished} not finished") },
-        ),
-        (
-            whole(evaluations),
-            plural(evaluations, "evaluation"),
-            format!("{} invalid", whole(invalid)),
-        ),
-    ];
-    cards.extend([
-        (
-            whole(confirmed),
-            plural(confirmed, "confirmed defect"),
-            format!("{} refuted", whole(refuted)),
-        ),
-        (whole(candidates), plural(candidates, "candidate"), "duplicates, or not confirmed".into()),
+        card(runs, "run", state),
+        card(evaluations, "evaluation", format!("{} invalid", whole(invalid))),
+        card(confirmed, "confirmed defect", format!("{} refuted", whole(refuted))),
+        card(candidates, "candidate", "duplicates, or not confirmed".into()),
         (
             format!("{timeouts}/{}", results.len()),
             "timeouts in result sets".into(),
             format!("target, limit {} s", short(limit)),
         ),
-    ]);
+    ];
     if let Some(most) = lines.iter().max() {
         let whose = if runs > 1 { "by the run that covered most" } else { "by the whole run" };
         let label =
@@ -122,7 +114,7 @@ fn numbers(study: &Study, confirmed: usize) -> Vec<(String, String, String)> {
 fn sentence(study: &Study, confirmed: usize) -> String {
     let slow = match confirmed {
         0 => "no confirmed performance defect".to_owned(),
-        count => format!("{count} confirmed {}", plural(count, "performance defect")),
+        count => counted(count, "confirmed performance defect"),
     };
     let wrong = super::findings::distinct_wrong(study);
     let whose = Vec::from_iter(
@@ -143,10 +135,6 @@ fn sentence(study: &Study, confirmed: usize) -> String {
         targets.join(" and "),
         if targets.len() == 1 { "has" } else { "have" }
     )
-}
-
-fn plural(count: usize, noun: &str) -> String {
-    format!("{noun}{}", if count == 1 { "" } else { "s" })
 }
 
 /// CPU time in a unit that a reader can grasp.
@@ -171,9 +159,6 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
                 },
             )
         })
-    };
-    let machine = |run: &Run| {
-        run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string())
     };
     let mut references = solver("reference", |run| run.config.reference.clone());
     references.extend(study.distinct(|run| run.config.further_references.clone()).concat());
@@ -200,6 +185,10 @@ fn facts(study: &Study) -> Vec<(&'static str, Vec<String>)> {
     facts
 }
 
+fn machine(run: &Run) -> String {
+    run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string())
+}
+
 fn limits(run: &Run) -> String {
     let config = &run.config;
     describe_limits(
@@ -223,32 +212,22 @@ fn describe_limits(limit: Duration, last_limit: Option<Duration>, population: u3
 
 fn warnings(study: &Study) -> Vec<String> {
     let mut warnings = Vec::new();
-    let labels =
-        |runs: Vec<&Run>| runs.iter().map(|run| run.name.as_str()).collect::<Vec<_>>().join(", ");
-    let unfinished: Vec<&Run> = study.runs().filter(|run| run.summary.is_none()).collect();
-    if !unfinished.is_empty() {
-        warnings.push(format!("Not finished; shown as far as recorded: {}.", labels(unfinished)));
-    }
+    let warn_of = |what: &str, applies: fn(&Run) -> bool| {
+        let names: Vec<&str> =
+            study.runs().filter(|run| applies(run)).map(|run| &*run.name).collect();
+        (!names.is_empty()).then(|| format!("{what}: {}.", names.join(", ")))
+    };
+    warnings.extend(warn_of("Not finished; shown as far as recorded", |run| run.summary.is_none()));
     for root in &study.not_begun {
         warnings.push(format!("Nothing was evaluated yet in {}; it is left out.", root.display()));
     }
-    let stopped: Vec<&Run> =
-        study.runs().filter(|run| run.summary.is_some() && !run.is_finished()).collect();
-    if !stopped.is_empty() {
-        warnings.push(format!(
-            "Interrupted or failed before their budget was used: {}.",
-            labels(stopped)
-        ));
-    }
-    let measuring: Vec<&Run> =
-        study.runs().filter(|run| !run.result_set.is_empty() && !run.is_measured()).collect();
-    if !measuring.is_empty() {
-        warnings.push(format!(
-            "The final measurement of the result set did not finish, so the times come from the \
-             search: {}.",
-            labels(measuring)
-        ));
-    }
+    warnings.extend(warn_of("Interrupted or failed before their budget was used", |run| {
+        run.summary.is_some() && !run.is_finished()
+    }));
+    warnings.extend(warn_of(
+        "The final measurement of the result set did not finish, so the times come from the search",
+        |run| !run.result_set.is_empty() && !run.is_measured(),
+    ));
     for run in study.runs() {
         if run.stride > 1 {
             let (label, stride) = (&run.name, run.stride);
@@ -304,12 +283,7 @@ fn warnings(study: &Study) -> Vec<String> {
     if !are_charged_alike(study) {
         differ("the budget", study.distinct(budget));
     }
-    differ(
-        "the machine",
-        study.distinct(|run| {
-            run.environment.as_ref().map_or("unknown".into(), |known| known.machine.to_string())
-        }),
-    );
+    differ("the machine", study.distinct(machine));
     let twice = study.arms.iter().filter(|arm| {
         arm.runs.iter().map(|run| run.config.seed).collect::<BTreeSet<_>>().len() < arm.runs.len()
     });
@@ -323,7 +297,7 @@ fn warnings(study: &Study) -> Vec<String> {
 }
 
 fn charged(run: &Run) -> f64 {
-    run.summary.as_ref().map_or(0.0, |it| it.charged_seconds).max(run.charged_seconds())
+    run.summary.as_ref().map_or(0.0, |it| it.charged_seconds).max(run.sums.charged_seconds)
 }
 
 /// One arm may stop after some generations, and another get that arm's solver time as its budget.

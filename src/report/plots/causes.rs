@@ -70,9 +70,9 @@ fn draw(study: &Study, arms: &[&Arm], whole: f64) -> Drawing {
     let width = (whole - LEFT) / columns as f64;
     for (row, arm) in arms.iter().enumerate() {
         let top = start + ROW * row as f64;
-        canvas.text((LEFT, top - 6.0), &arm.label, LETTER, Align::Start, Ink::Text);
-        canvas.text((LEFT - 5.0, top + 8.0), "100", LETTER, Align::End, Ink::Muted);
-        canvas.text((LEFT - 5.0, top + PANEL), "0", LETTER, Align::End, Ink::Muted);
+        canvas.text((LEFT, top - 6.0), &arm.label, Align::Start, Ink::Text);
+        canvas.text((LEFT - 5.0, top + 8.0), "100", Align::End, Ink::Muted);
+        canvas.text((LEFT - 5.0, top + PANEL), "0", Align::End, Ink::Muted);
         for (column, run) in counted(arm).take(columns).enumerate() {
             let left = LEFT + width * column as f64;
             panel(
@@ -84,12 +84,11 @@ fn draw(study: &Study, arms: &[&Arm], whole: f64) -> Drawing {
         }
     }
     let below = (f64::midpoint(LEFT, whole), start + ROW * arms.len() as f64 - 2.0);
-    canvas.text(below, "generation", LETTER, Align::Middle, Ink::Text);
+    canvas.text(below, "generation", Align::Middle, Ink::Text);
     canvas.text_upwards(
         (14.0, f64::midpoint(start, canvas.height - 40.0)),
         "population [%]",
         LETTER,
-        Ink::Text,
     );
     canvas.finish()
 }
@@ -124,30 +123,24 @@ fn panel(
     for (generation, x, align) in
         [(shares.keys().next(), left, Align::Start), (shares.keys().next_back(), right, Align::End)]
     {
-        canvas.text(
-            (x, bottom + 14.0),
-            generation.unwrap_or(&0).to_string(),
-            LETTER,
-            align,
-            Ink::Muted,
-        );
+        canvas.text((x, bottom + 14.0), generation.unwrap_or(&0).to_string(), align, Ink::Muted);
     }
 }
 
 fn data(arms: &[&Arm]) -> Data {
-    let mut data = Data::new(&["arm", "run", "generation", "cause", "percent"]);
+    let mut all = Vec::new();
     for (arm, run) in arms.iter().flat_map(|arm| counted(arm).map(move |run| (arm, run))) {
         for (generation, shares) in &run.shares {
-            for (cause, share) in shares {
-                data.push([
-                    arm.name.clone(),
-                    run.label.clone(),
-                    generation.to_string(),
-                    cause.clone(),
-                    share.to_string(),
-                ]);
-            }
+            all.extend(shares.iter().map(|share| (arm, run, generation, share)));
         }
     }
-    data
+
+    Data::default()
+        .fill(all)
+        .store("arm", |(arm, ..)| &arm.name)
+        .store("run", |(_, run, ..)| &run.label)
+        .store("generation", |(.., generation, _)| generation)
+        .store("cause", |(.., (cause, _))| cause)
+        .store("percent", |(.., (_, share))| share)
+        .finish()
 }

@@ -6,7 +6,7 @@ use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::{Layout, Scale, short};
-use crate::report::figure::{Columns, Data, Figure};
+use crate::report::figure::{Data, Figure};
 use crate::report::series::{cdf, cdf_line, thin};
 
 /// In figure units.
@@ -90,7 +90,7 @@ fn draw_scatter(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
     };
     let unchanged = scored.iter().filter(|(row, _)| row.outcome.verdict == Verdict::Same);
     let dots: Vec<_> = unchanged.map(|(_, times)| chart.at(place(times))).collect();
-    for dot in thin(&dots, MOST_DOTS).points {
+    for dot in thin(&dots, MOST_DOTS) {
         chart.canvas.dot(dot, 1.9, Ink::Muted, 0.65);
     }
 
@@ -127,7 +127,8 @@ fn draw_cdf(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
 /// The time of an unsolved query is empty.
 fn tabulate(compared: &Compared, scored: &[Scored<'_>]) -> Data {
     let remove_paths = compared.make_path_remover();
-    Columns::of(scored)
+    Data::default()
+        .fill(scored)
         .store("query", |(row, _)| remove_paths(&row.name))
         .store("verdict", |(row, _)| row.outcome.verdict)
         .store_some("target_seconds", |(_, times)| times.target)

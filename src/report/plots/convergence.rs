@@ -142,43 +142,35 @@ const CONFIRMED: Quantity = Quantity {
     from_zero: true,
 };
 
+const BLOCKS: Quantity = Quantity {
+    name: "convergence-blocks",
+    title: "Blocks of the target reached so far",
+    axis: "blocks [count]",
+    meaning: "Machine code that any script of the run executed; while the curve rises, a longer \
+              run would test more.",
+    of: Of::Run(|run| reached(run, |row| Some(row.blocks))),
+    against: Against::SolverTime,
+    from_zero: true,
+};
+
 /// Those of runs with block coverage.
 const REACH: [Quantity; 3] = [
-    reach("convergence-blocks", "Blocks of the target reached so far", "blocks [count]", |run| {
-        reached(run, |row| Some(row.blocks))
-    }),
-    reach(
-        "convergence-functions",
-        "Functions of the target reached so far",
-        "functions [count]",
-        |run| reached(run, |row| Some(row.functions)),
-    ),
-    reach(
-        "convergence-changed",
-        "Changed functions reached so far",
-        "changed functions reached [count]",
-        |run| reached(run, |row| row.changed_functions),
-    ),
-];
-
-const fn reach(
-    name: &'static str,
-    title: &'static str,
-    axis: &'static str,
-    of: fn(&Run) -> Steps,
-) -> Quantity {
-    let meaning = "Machine code that any script of the run executed; while the curve rises, a \
-                   longer run would test more.";
+    BLOCKS,
     Quantity {
-        name,
-        title,
-        axis,
-        meaning,
-        of: Of::Run(of),
-        against: Against::SolverTime,
-        from_zero: true,
-    }
-}
+        name: "convergence-functions",
+        title: "Functions of the target reached so far",
+        axis: "functions [count]",
+        of: Of::Run(|run| reached(run, |row| Some(row.functions))),
+        ..BLOCKS
+    },
+    Quantity {
+        name: "convergence-changed",
+        title: "Changed functions reached so far",
+        axis: "changed functions reached [count]",
+        of: Of::Run(|run| reached(run, |row| row.changed_functions)),
+        ..BLOCKS
+    },
+];
 
 fn reached(run: &Run, count: fn(&BlocksRow) -> Option<u64>) -> Steps {
     let step = |row: &BlocksRow| {
@@ -364,14 +356,16 @@ fn steps(curve: &[Band], of: impl Fn(&Band) -> f64, straight: bool) -> Vec<(f64,
 }
 
 fn data(study: &Study, curves: &[Vec<Band>]) -> Data {
-    let mut data = Data::new(&["arm", "place", "runs", "low", "median", "high"]);
-    for (arm, curve) in study.arms.iter().zip(curves) {
-        for Band { place, low, median, high, runs } in curve {
-            let [place, low, median, high] = [place, low, median, high].map(ToString::to_string);
-            data.push([arm.name.clone(), place, runs.to_string(), low, median, high]);
-        }
-    }
-    data
+    let arms = study.arms.iter().zip(curves);
+    Data::default()
+        .fill(arms.flat_map(|(arm, curve)| curve.iter().map(move |band| (arm, band))))
+        .store("arm", |(arm, _)| &arm.name)
+        .store("place", |(_, band)| band.place)
+        .store("runs", |(_, band)| band.runs)
+        .store("low", |(_, band)| band.low)
+        .store("median", |(_, band)| band.median)
+        .store("high", |(_, band)| band.high)
+        .finish()
 }
 
 #[cfg(test)]

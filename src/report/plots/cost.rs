@@ -1,7 +1,7 @@
 //! Where solver time went.
 
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
-use crate::report::figure::chart::{Entry, LETTER, MARGIN, Swatch, draw_legend};
+use crate::report::figure::chart::{Entry, MARGIN, Swatch, draw_legend};
 use crate::report::figure::palette::Ink;
 use crate::report::figure::scale::{grouped, short};
 use crate::report::figure::{Data, Figure};
@@ -67,7 +67,7 @@ fn draw(study: &Study, arms: &[[f64; 3]], width: f64) -> Drawing {
         y = top + BAR;
         let total: f64 = parts.iter().sum();
         let seconds = format!("{} s", short(total));
-        canvas.text((width - MARGIN, y - 3.0), seconds, LETTER, Align::End, Ink::Text);
+        canvas.text((width - MARGIN, y - 3.0), seconds, Align::End, Ink::Text);
 
         let mut from = MARGIN;
         for (part, (ink, opacity)) in parts.iter().zip(INKS) {
@@ -77,23 +77,24 @@ fn draw(study: &Study, arms: &[[f64; 3]], width: f64) -> Drawing {
             if to - from > 34.0 {
                 let label = format!("{} %", grouped(100.0 * share, 0));
                 let middle = (f64::midpoint(from, to), y - 3.0);
-                canvas.text(middle, label, LETTER, Align::Middle, Ink::Text);
+                canvas.text(middle, label, Align::Middle, Ink::Text);
             }
             from = to;
         }
     }
 
     let below = (f64::midpoint(MARGIN, right), y + 18.0);
-    canvas.text(below, "share of solver CPU time [%]", LETTER, Align::Middle, Ink::Text);
+    canvas.text(below, "share of solver CPU time [%]", Align::Middle, Ink::Text);
     canvas.height = y + 24.0;
     canvas.finish()
 }
 
 fn data(study: &Study, arms: &[[f64; 3]]) -> Data {
-    let mut data = Data::new(&["arm", "target_seconds", "reference_seconds", "observed_seconds"]);
-    for (arm, parts) in study.arms.iter().zip(arms) {
-        let [target, reference, observed] = parts.map(|seconds| seconds.to_string());
-        data.push([arm.name.clone(), target, reference, observed]);
-    }
-    data
+    Data::default()
+        .fill(study.arms.iter().zip(arms))
+        .store("arm", |(arm, _)| &arm.name)
+        .store("target_seconds", |(_, parts)| parts[0])
+        .store("reference_seconds", |(_, parts)| parts[1])
+        .store("observed_seconds", |(_, parts)| parts[2])
+        .finish()
 }

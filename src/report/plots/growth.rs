@@ -8,7 +8,7 @@ use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart};
 use crate::report::figure::palette::{Ink, Shape, Stroke, dash};
 use crate::report::figure::scale::{Scale, short};
-use crate::report::figure::{Columns, Data, Figure};
+use crate::report::figure::{Data, Figure};
 
 /// In figure units.
 const WIDTH: f64 = 430.0;
@@ -73,7 +73,8 @@ fn draw(growth: &GrowthReport, solvers: [(&str, RunOf); 2]) -> Drawing {
 }
 
 fn list_runs(growth: &GrowthReport) -> Data {
-    Columns::of(&growth.sizes)
+    Data::default()
+        .fill(&growth.sizes)
         .store("dimension", |_| "template")
         .store("factor", |it| f64::from(it.size) / f64::from(growth.size))
         .store("size", |it| f64::from(it.size))

@@ -3,10 +3,9 @@
 use crate::defects::matrix::{Matrix, Row, Verdict};
 use crate::defects::reports::names::split_label;
 use crate::report::figure::canvas::{Align, Canvas, Drawing};
-use crate::report::figure::chart::LETTER;
 use crate::report::figure::letters::text_width;
 use crate::report::figure::palette::{Ink, Stroke};
-use crate::report::figure::{Columns, Data, Figure};
+use crate::report::figure::{Data, Figure};
 
 /// A cell's width and height, figure units.
 const CELL: (f64, f64) = (92.0, 26.0);
@@ -51,7 +50,7 @@ fn choose_rows(matrix: &Matrix) -> Vec<&Row> {
 
 fn draw(matrix: &Matrix) -> Drawing {
     let rows = choose_rows(matrix);
-    let names = rows.iter().map(|row| text_width(&row.name, LETTER)).fold(0.0, f64::max) + 16.0;
+    let names = rows.iter().map(|row| text_width(&row.name)).fold(0.0, f64::max) + 16.0;
     let top = 40.0;
     let width = names + CELL.0 * matrix.solvers.len() as f64 + 10.0;
     let canvas = Canvas::new(width, top + CELL.1 * rows.len() as f64 + 34.0);
@@ -59,18 +58,12 @@ fn draw(matrix: &Matrix) -> Drawing {
         let middle = names + CELL.0 * (column as f64 + 0.5);
         // Two lines: a name of a version is as long as a cell is wide.
         let (name, version) = split_label(solver, &matrix.solvers);
-        canvas.text((middle, 16.0), name, LETTER, Align::Middle, Ink::Text);
-        canvas.text((middle, 32.0), version, LETTER, Align::Middle, Ink::Text);
+        canvas.text((middle, 16.0), name, Align::Middle, Ink::Text);
+        canvas.text((middle, 32.0), version, Align::Middle, Ink::Text);
     }
     for (number, row) in rows.iter().enumerate() {
         let y = top + CELL.1 * number as f64;
-        canvas.text(
-            (names - 8.0, y + CELL.1 / 2.0 + 4.0),
-            row.name.clone(),
-            LETTER,
-            Align::End,
-            Ink::Text,
-        );
+        canvas.text((names - 8.0, y + CELL.1 / 2.0 + 4.0), row.name.clone(), Align::End, Ink::Text);
         for (column, cell) in row.cells.iter().enumerate() {
             let x = names + CELL.0 * column as f64;
             let (ink, opacity, label) = match cell.verdict {
@@ -89,7 +82,7 @@ fn draw(matrix: &Matrix) -> Drawing {
             canvas.bar((x + 1.0, y + 1.0), (x + CELL.0 - 1.0, y + CELL.1 - 1.0), ink, opacity);
             let letters = if opacity > 0.6 { Ink::Paper } else { Ink::Text };
             let at = (x + CELL.0 / 2.0, y + CELL.1 / 2.0 + 4.0);
-            canvas.text(at, label, LETTER, Align::Middle, letters);
+            canvas.text(at, label, Align::Middle, letters);
         }
     }
     let bottom = top + CELL.1 * rows.len() as f64;
@@ -102,7 +95,7 @@ fn draw(matrix: &Matrix) -> Drawing {
         ..=MOST_ROWS => "CPU time [s]".to_owned(),
         all => format!("CPU s, {MOST_ROWS} of {all}"),
     };
-    canvas.text((middle, bottom + 24.0), label, LETTER, Align::Middle, Ink::Text);
+    canvas.text((middle, bottom + 24.0), label, Align::Middle, Ink::Text);
     canvas.finish()
 }
 
@@ -116,7 +109,8 @@ fn data(matrix: &Matrix) -> Data {
     let cells = matrix.rows.iter().flat_map(|row| {
         row.cells.iter().zip(&matrix.solvers).map(move |(cell, solver)| (row, solver, cell))
     });
-    Columns::of(cells)
+    Data::default()
+        .fill(cells)
         .store("instance", |(row, ..)| &row.name)
         .store("solver", |(_, solver, _)| solver)
         .store("result", |(.., cell)| cell.result)

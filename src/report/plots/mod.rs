@@ -97,9 +97,15 @@ fn pooled(study: &Study) -> String {
     arms.join("; ")
 }
 
+/// The different limits, in ascending order.
+fn distinct_limits(limits: impl Iterator<Item = f64>) -> Vec<f64> {
+    let mut limits: Vec<f64> = limits.collect();
+    limits.sort_by(f64::total_cmp);
+    limits.dedup();
+    limits
+}
+
 /// `1 s and 5 s`.
-fn seconds_list(mut seconds: Vec<f64>) -> String {
-    seconds.sort_by(f64::total_cmp);
-    seconds.dedup();
+fn seconds_list(seconds: &[f64]) -> String {
     seconds.iter().map(|seconds| format!("{} s", short(*seconds))).collect::<Vec<_>>().join(" and ")
 }

@@ -2,11 +2,11 @@
 
 use super::marker_entry;
 use crate::report::figure::canvas::{Align, Canvas, Drawing, Point};
-use crate::report::figure::chart::{Entry, LETTER, MARGIN, draw_legend};
+use crate::report::figure::chart::{Entry, MARGIN, draw_legend};
 use crate::report::figure::letters::{LINE_SPACING, wrap};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::{Scale, grouped};
-use crate::report::figure::{Columns, Data, Figure};
+use crate::report::figure::{Data, Figure};
 use crate::report::series::{OperatorYield, operator_yields, wilson};
 use crate::report::study::Study;
 use msf_support::number::counted;
@@ -95,9 +95,9 @@ fn draw(
         let y = top + height * number as f64;
         canvas.bar((0.0, y), (width, y + NAME - 2.0), Ink::Paper, 1.0);
         canvas.path(vec![(MARGIN, y), (width - MARGIN, y)], Stroke::solid(Ink::Grid, 1.0));
-        canvas.text((MARGIN, y + 13.0), &row.name, LETTER, Align::Start, Ink::Text);
+        canvas.text((MARGIN, y + 13.0), &row.name, Align::Start, Ink::Text);
     }
-    canvas.text((width / 2.0, bottom + 32.0), "of offspring [%]", LETTER, Align::Middle, Ink::Text);
+    canvas.text((width / 2.0, bottom + 32.0), "of offspring [%]", Align::Middle, Ink::Text);
     canvas.finish()
 }
 
@@ -123,14 +123,14 @@ fn draw_panel(
     let place = |percent: f64| left + scale.share(percent.min(scale.high)) * (right - left);
 
     let mut y = top - 6.0;
-    for line in wrap(share.title, LETTER, right - left + GAP).into_iter().rev() {
-        canvas.text((left, y), line, LETTER, Align::Start, Ink::Text);
+    for line in wrap(share.title, right - left + GAP).into_iter().rev() {
+        canvas.text((left, y), line, Align::Start, Ink::Text);
         y -= LINE_SPACING;
     }
     for tick in scale.ticks(2) {
         let x = place(tick.value);
         canvas.path(vec![(x, top), (x, bottom)], Stroke::solid(Ink::Grid, 1.0));
-        canvas.text((x, bottom + 16.0), tick.label, LETTER, Align::Middle, Ink::Text);
+        canvas.text((x, bottom + 16.0), tick.label, Align::Middle, Ink::Text);
     }
     canvas.path(vec![(left, top), (left, bottom), (right, bottom)], Stroke::solid(Ink::Text, 1.2));
 
@@ -153,7 +153,8 @@ fn draw_panel(
 
 fn data(study: &Study, yields: &[Vec<OperatorYield>]) -> Data {
     let arms = study.arms.iter().zip(yields);
-    Columns::of(arms.flat_map(|(arm, yields)| yields.iter().map(move |it| (arm, it))))
+    Data::default()
+        .fill(arms.flat_map(|(arm, yields)| yields.iter().map(move |it| (arm, it))))
         .store("arm", |(arm, _)| &arm.name)
         .store("operator", |(_, it)| &it.name)
         .store("offspring", |(_, it)| it.offspring)

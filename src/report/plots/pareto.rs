@@ -7,7 +7,7 @@ use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape};
 use crate::report::figure::scale::{Scale, short};
 use crate::report::figure::space::{self, SpacePoint};
-use crate::report::figure::{Columns, Data, Figure};
+use crate::report::figure::{Data, Figure};
 use crate::report::study::{Run, Study};
 
 /// A member of a front, or of a population.
@@ -279,23 +279,21 @@ fn projection(study: &Study, points: &[Point], x: usize, y: usize, width: f64) -
         )
     };
     let chart = Chart::new(width, &axis(x), &axis(y), &legend(study, points));
+    let at = |point: &Point| (point.objectives[x], point.objectives[y]);
     for point in points.iter().filter(|point| !point.on_front) {
-        chart.canvas.dot(
-            chart.at((point.objectives[x], point.objectives[y])),
-            2.0,
-            Ink::Muted,
-            0.7,
-        );
+        chart.canvas.dot(chart.at(at(point)), 2.0, Ink::Muted, 0.7);
     }
     for point in points.iter().filter(|point| point.on_front) {
-        let at = (point.objectives[x], point.objectives[y]);
-        chart.marker(at, Shape::of_series(point.arm), 3.8, Ink::Series(point.arm), &tooltip(point));
+        let ink = Ink::Series(point.arm);
+        chart.marker(at(point), Shape::of_series(point.arm), 3.8, ink, &tooltip(point));
     }
     chart.finish()
 }
 
 fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
-    let mut columns = Columns::of(points)
+    let mut data = Data::default();
+    let mut columns = data.fill(points);
+    columns
         .store("arm", |it| &study.arms[it.arm].name)
         .store("run", |it| &it.run)
         .store("id", |it| it.id)
@@ -307,14 +305,14 @@ fn data(study: &Study, points: &[Point], measured: Axes) -> Data {
 
     let has_work = measured == Axes::Time && points.iter().any(|it| it.work.is_some());
     if has_work || measured == Axes::TimeAndReward {
-        columns = columns
+        columns
             .store_some("work_ratio", |it| Some(it.work?[0]))
             .store_some("counters", |it| Some(it.work?[1]));
     }
     if measured == Axes::TimeAndReward {
-        columns = columns.store_some("coverage_reward", |it| {
+        columns.store_some("coverage_reward", |it| {
             (it.axes != Axes::Time).then_some(it.objectives[1])
         });
     }
-    columns.finish()
+    data
 }

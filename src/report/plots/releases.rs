@@ -9,7 +9,7 @@ use crate::report::figure::chart::{Entry, LETTER, Swatch, draw_legend};
 use crate::report::figure::letters::text_width;
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::Scale;
-use crate::report::figure::{Columns, Data, Figure};
+use crate::report::figure::{Data, Figure};
 
 /// Width of a release's column and height of the plot without its legend and its names, figure
 /// units.
@@ -67,7 +67,7 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
     let legend: Vec<Entry> = bars
         .chain([Entry { swatch: Swatch::Line(so_far), label: "up to this release".into() }])
         .collect();
-    let widest = legend.iter().map(|entry| text_width(&entry.label, LETTER) + 48.0).sum::<f64>();
+    let widest = legend.iter().map(|entry| text_width(&entry.label) + 48.0).sum::<f64>();
     let width = (LEFT + COLUMN * releases.len() as f64 + 20.0).max(LEFT + widest);
     let mut canvas = Canvas::of_width(width);
     let top = draw_legend(&canvas, &legend) + 14.0;
@@ -82,7 +82,7 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
     for tick in scale.ticks(5).into_iter().filter(|tick| tick.value.fract() == 0.0) {
         let y = height(tick.value);
         canvas.path(vec![(LEFT, y), (right, y)], Stroke::solid(Ink::Grid, 1.0));
-        canvas.text((LEFT - 8.0, y + 4.0), tick.label, LETTER, Align::End, Ink::Text);
+        canvas.text((LEFT - 8.0, y + 4.0), tick.label, Align::End, Ink::Text);
     }
     let middle = |column: usize| LEFT + COLUMN * (column as f64 + 0.5);
     for (column, release) in releases.iter().enumerate() {
@@ -96,8 +96,8 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
             canvas.bar((from, high), (to, low), ink(*kind), OPACITY);
         }
         let (name, version) = split_label(&release.solver, &matrix.solvers);
-        canvas.text((middle(column), bottom + 18.0), name, LETTER, Align::Middle, Ink::Text);
-        canvas.text((middle(column), bottom + 34.0), version, LETTER, Align::Middle, Ink::Text);
+        canvas.text((middle(column), bottom + 18.0), name, Align::Middle, Ink::Text);
+        canvas.text((middle(column), bottom + 34.0), version, Align::Middle, Ink::Text);
     }
     let mut column = 0;
     for of_one_name in releases.chunk_by(|one, other| family(&one.solver) == family(&other.solver))
@@ -114,18 +114,14 @@ fn draw(matrix: &Matrix, releases: &[Release]) -> Drawing {
         column += of_one_name.len();
     }
     canvas.path(vec![(LEFT, top), (LEFT, bottom), (right, bottom)], Stroke::solid(Ink::Text, 1.2));
-    canvas.text_upwards(
-        (15.0, f64::midpoint(top, bottom)),
-        "defects [count]",
-        LETTER + 1.0,
-        Ink::Text,
-    );
+    canvas.text_upwards((15.0, f64::midpoint(top, bottom)), "defects [count]", LETTER + 1.0);
     canvas.finish()
 }
 
 fn data(releases: &[Release]) -> Data {
     let count = |release: &Release, kind| release.defects.get(&kind).copied().unwrap_or(0);
-    Columns::of(releases)
+    Data::default()
+        .fill(releases)
         .store("solver", |it| &it.solver)
         .store("wrong", |it| count(it, Verdict::Wrong))
         .store("crashes", |it| count(it, Verdict::Fails))

@@ -1,13 +1,13 @@
 //! Target against reference: every evaluation, the result sets, and answers that contradict each
 //! other.
 
-use super::{LEAST, marker_entry, seconds_list};
+use super::{LEAST, distinct_limits, marker_entry, seconds_list};
 use crate::report::figure::canvas::{Align, Drawing};
-use crate::report::figure::chart::{Axis, Chart, Entry, LETTER, Swatch};
+use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
 use crate::report::figure::scale::{Scale, grouped, short};
 use crate::report::figure::{Data, Figure};
-use crate::report::series::{Thinned, thin};
+use crate::report::series::thin;
 use crate::report::study::{Run, Study, disagree};
 use msf_solvers::evaluate::evaluation::SKIPPED;
 
@@ -33,16 +33,16 @@ pub(super) fn figure(study: &Study, width: f64) -> Figure {
     let mut thinned = String::new();
     if !points.is_empty() {
         let (canvas, kept) = draw(study, &points, width);
-        if kept.points.len() < points.len() {
+        if kept < points.len() {
             thinned = format!(
                 ", thinned from {} to {}",
                 grouped(points.len() as f64, 0),
-                grouped(kept.points.len() as f64, 0)
+                grouped(kept as f64, 0)
             );
         }
         drawing = Ok(canvas);
     }
-    let limits = seconds_list(limits(study));
+    let limits = seconds_list(&limits(study));
     Figure {
         name: "scatter".into(),
         title: "Target against reference".into(),
@@ -60,13 +60,11 @@ pub(super) fn figure(study: &Study, width: f64) -> Figure {
 fn limits(study: &Study) -> Vec<f64> {
     let search = study.runs().map(Run::limit_seconds);
     let results = study.runs().flat_map(|run| &run.result_set).map(|row| row.limit_seconds);
-    let mut limits: Vec<f64> = search.chain(results).collect();
-    limits.sort_by(f64::total_cmp);
-    limits.dedup();
-    limits
+    distinct_limits(search.chain(results))
 }
 
-fn draw(study: &Study, points: &[(f64, f64)], width: f64) -> (Drawing, Thinned) {
+/// The drawing, and how many of the points it shows.
+fn draw(study: &Study, points: &[(f64, f64)], width: f64) -> (Drawing, usize) {
     let (target, reference) = study.short_solvers();
     let results: Vec<_> = study.runs().flat_map(Run::results).collect();
     let times = points.iter().flat_map(|(x, y)| [*x, *y]);
@@ -81,7 +79,8 @@ fn draw(study: &Study, points: &[(f64, f64)], width: f64) -> (Drawing, Thinned) 
         let label = if study.compares() { arm.label.as_str() } else { "result set" };
         legend.push(marker_entry(number, label));
     }
-    if !contradictions(study).is_empty() {
+    let found = contradictions(study);
+    if !found.is_empty() {
         legend.push(Entry {
             swatch: Swatch::Marker(Shape::Cross, Ink::Alarm),
             label: "answers disagree".into(),
@@ -91,7 +90,7 @@ fn draw(study: &Study, points: &[(f64, f64)], width: f64) -> (Drawing, Thinned) 
     draw_guides(&chart, scale, study);
     let placed: Vec<(f64, f64)> = points.iter().map(|point| chart.at(*point)).collect();
     let thinned = thin(&placed, MOST_POINTS);
-    for dot in &thinned.points {
+    for dot in &thinned {
         chart.canvas.dot(*dot, 1.3, Ink::Muted, 0.65);
     }
     for (number, arm) in study.arms.iter().enumerate() {
@@ -113,18 +112,17 @@ fn draw(study: &Study, points: &[(f64, f64)], width: f64) -> (Drawing, Thinned) 
             }
         }
     }
-    let found = contradictions(study);
     let places: Vec<(f64, f64)> = found.iter().map(|one| chart.at(one.times)).collect();
-    let kept = thin(&places, MOST_CROSSES).points;
+    let kept = thin(&places, MOST_CROSSES);
     let mut next = kept.iter().peekable();
     for (found, place) in found.into_iter().zip(&places) {
         if next.peek() != Some(&place) {
             continue;
         }
         next.next();
-        chart.marker(found.times, Shape::Cross, 3.0, Ink::Alarm, &found.words());
+        chart.marker(found.times, Shape::Cross, 3.0, Ink::Alarm, &found.words);
     }
-    (chart.finish(), thinned)
+    (chart.finish(), thinned.len())
 }
 
 /// The diagonals and the rails.
@@ -143,7 +141,6 @@ fn draw_guides(chart: &Chart, scale: Scale, study: &Study) {
         chart.canvas.text(
             (at.0 + 1.0, at.1 + 4.0),
             format!("{factor}\u{d7}"),
-            LETTER,
             Align::Start,
             Ink::Muted,
         );
@@ -156,36 +153,16 @@ fn draw_guides(chart: &Chart, scale: Scale, study: &Study) {
         }
         let at = chart.at((scale.low, limit));
         let label = format!("limit {} s", short(limit));
-        chart.canvas.text((at.0 + 6.0, at.1 - 4.0), label, LETTER, Align::Start, Ink::Muted);
+        chart.canvas.text((at.0 + 6.0, at.1 - 4.0), label, Align::Start, Ink::Muted);
     }
 }
 
 /// Two answers that contradict each other.
-#[derive(Clone, Debug, PartialEq)]
 pub(in crate::report) struct Contradiction {
-    /// The run's label.
-    pub(in crate::report) run: String,
-    /// The script's number.
-    pub(in crate::report) id: u32,
-    /// What the target and the reference answered.
-    pub(in crate::report) answers: (String, String),
+    /// The run, the script, and both answers with their times.
+    pub(in crate::report) words: String,
     /// CPU seconds of the target and the reference.
-    pub(in crate::report) times: (f64, f64),
-}
-
-impl Contradiction {
-    /// In words, with times.
-    pub(in crate::report) fn words(&self) -> String {
-        let (target, reference) = &self.answers;
-        let (slow, quick) = self.times;
-        format!(
-            "{}, script {}: target {target} ({} s), reference {reference} ({} s)",
-            self.run,
-            self.id,
-            short(slow),
-            short(quick)
-        )
-    }
+    times: (f64, f64),
 }
 
 /// All contradictions among the evaluations and the result sets, each script once.
@@ -197,8 +174,12 @@ pub(in crate::report) fn contradictions(study: &Study) -> Vec<Contradiction> {
         let mut add = |id: u32, target: &str, reference: &str, times: (f64, f64)| {
             if disagree(target, reference) && seen.insert(id) {
                 let times = (times.0.max(LEAST), times.1.max(LEAST));
-                let answers = (target.to_owned(), reference.to_owned());
-                found.push(Contradiction { run: label.clone(), id, answers, times });
+                let words = format!(
+                    "{label}, script {id}: target {target} ({} s), reference {reference} ({} s)",
+                    short(times.0),
+                    short(times.1)
+                );
+                found.push(Contradiction { words, times });
             }
         };
         for row in &run.evaluations {
@@ -214,45 +195,24 @@ pub(in crate::report) fn contradictions(study: &Study) -> Vec<Contradiction> {
 }
 
 fn data(study: &Study) -> Data {
-    let columns = [
-        "arm",
-        "run",
-        "id",
-        "set",
-        "target_result",
-        "target_seconds",
-        "reference_result",
-        "reference_seconds",
-    ];
-    let mut data = Data::new(&columns);
+    let mut all = Vec::new();
     for arm in &study.arms {
         for run in &arm.runs {
-            let mut push = |id: u32, set: &str, target: (&str, f64), reference: (&str, f64)| {
-                data.push([
-                    arm.name.clone(),
-                    run.label.clone(),
-                    id.to_string(),
-                    set.to_owned(),
-                    target.0.to_owned(),
-                    target.1.to_string(),
-                    reference.0.to_owned(),
-                    reference.1.to_string(),
-                ]);
-            };
-            for row in run.sample().filter(|row| row.valid) {
-                let target = (row.target_result.as_str(), row.target_seconds);
-                push(row.id, "evaluation", target, (&row.reference_result, row.reference_seconds));
-            }
-            for member in run.results() {
-                let target = (member.target_result.as_str(), member.target_seconds);
-                push(
-                    member.id,
-                    "result",
-                    target,
-                    (&member.reference_result, member.reference_seconds),
-                );
-            }
+            let valid = run.sample().filter(|row| row.valid);
+            all.extend(valid.map(|row| (arm, run, "evaluation", run.result_of(row))));
+            all.extend(run.results().into_iter().map(|row| (arm, run, "result", row)));
         }
     }
-    data
+
+    Data::default()
+        .fill(&all)
+        .store("arm", |(arm, ..)| &arm.name)
+        .store("run", |(_, run, ..)| &run.label)
+        .store("id", |(.., row)| row.id)
+        .store("set", |(.., set, _)| set)
+        .store("target_result", |(.., row)| &row.target_result)
+        .store("target_seconds", |(.., row)| row.target_seconds)
+        .store("reference_result", |(.., row)| &row.reference_result)
+        .store("reference_seconds", |(.., row)| row.reference_seconds)
+        .finish()
 }

@@ -1,20 +1,21 @@
 //! How long the solvers take on the result sets: the distribution of times (the paper's Fig. 3) and
 //! the cactus plot.
 
-use super::{LEAST, arm_stroke, line_entry, pooled, seconds_list};
+use super::{LEAST, arm_stroke, distinct_limits, line_entry, pooled, seconds_list};
+use crate::fuzzing::record::format::ResultRow;
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Stroke, dash};
 use crate::report::figure::scale::{Layout, Scale, short};
-use crate::report::figure::{Columns, Data, Figure};
+use crate::report::figure::{Data, Figure};
 use crate::report::series::{cactus, cdf, cdf_line};
-use crate::report::study::{Arm, Member, Run, Study};
+use crate::report::study::{Arm, Run, Study};
 use msf_solvers::evaluate::evaluation::SKIPPED;
 use msf_support::number::counted;
 
 /// The result sets of an arm's runs, pooled, and the longest limit at which they were measured.
 struct Pool {
-    members: Vec<Member>,
+    members: Vec<ResultRow>,
     limit: f64,
 }
 
@@ -24,7 +25,7 @@ impl Pool {
         // at the higher.
         let again = arm.runs.iter().any(|run| !run.result_set.is_empty());
         let runs = arm.runs.iter().filter(|run| !again || !run.result_set.is_empty());
-        let members: Vec<Member> = runs.flat_map(Run::results).collect();
+        let members: Vec<ResultRow> = runs.flat_map(Run::results).collect();
         let limit = members.iter().map(|member| member.limit_seconds).fold(LEAST, f64::max);
         Pool { members, limit }
     }
@@ -65,7 +66,7 @@ pub(in crate::report) fn given_up(study: &Study) -> &'static str {
 /// Where the times come from, in words.
 pub(in crate::report) fn source(study: &Study) -> String {
     let measured = study.runs().filter(|run| !run.result_set.is_empty()).count();
-    let limits = seconds_list(pools(study).iter().map(|pool| pool.limit).collect());
+    let limits = seconds_list(&limits(&pools(study)));
     let whence = if measured == 0 {
         "the times are those of the search".to_owned()
     } else if measured == study.runs().count() {
@@ -118,8 +119,8 @@ fn draw_cdf(study: &Study, pools: &[Pool], width: f64) -> Drawing {
         study.arms.iter().enumerate().map(|(number, arm)| line_entry(number, &arm.label)).collect();
     let start = x.scale.low;
     let chart = Chart::new(width, &x, &y, &legend);
-    for (limit, label) in limits(pools) {
-        chart.vertical(limit, &label);
+    for limit in limits(pools) {
+        chart.vertical(limit, &format!("limit {} s", short(limit)));
     }
     for (arm, pool) in pools.iter().enumerate().filter(|(_, pool)| !pool.members.is_empty()) {
         let line = cdf_line(&cdf(&pool.target(), pool.members.len()), start, pool.limit);
@@ -128,12 +129,8 @@ fn draw_cdf(study: &Study, pools: &[Pool], width: f64) -> Drawing {
     chart.finish()
 }
 
-/// The different limits, each with its label.
-fn limits(pools: &[Pool]) -> impl Iterator<Item = (f64, String)> {
-    let mut limits: Vec<f64> = pools.iter().map(|pool| pool.limit).collect();
-    limits.sort_by(f64::total_cmp);
-    limits.dedup();
-    limits.into_iter().map(|limit| (limit, format!("limit {} s", short(limit))))
+fn limits(pools: &[Pool]) -> Vec<f64> {
+    distinct_limits(pools.iter().map(|pool| pool.limit))
 }
 
 /// The cactus plot of both solvers.
@@ -178,8 +175,8 @@ fn draw_cactus(study: &Study, pools: &[Pool], width: f64) -> Drawing {
         arms.map(|(number, arm)| line_entry(number, &arm.label)).chain(solvers).collect();
 
     let chart = Chart::new(width, &x, &y, &legend);
-    for (limit, label) in limits(pools) {
-        chart.horizontal(limit, &label);
+    for limit in limits(pools) {
+        chart.horizontal(limit, &format!("limit {} s", short(limit)));
     }
     for (arm, pool) in pools.iter().enumerate() {
         chart.line(&cactus(&pool.reference()), reference_stroke(arm));
@@ -190,7 +187,8 @@ fn draw_cactus(study: &Study, pools: &[Pool], width: f64) -> Drawing {
 
 fn data(study: &Study, pools: &[Pool]) -> Data {
     let arms = study.arms.iter().zip(pools);
-    Columns::of(arms.flat_map(|(arm, pool)| pool.members.iter().map(move |it| (arm, it))))
+    Data::default()
+        .fill(arms.flat_map(|(arm, pool)| pool.members.iter().map(move |it| (arm, it))))
         .store("arm", |(arm, _)| &arm.name)
         .store("id", |(_, it)| it.id)
         .store("limit_seconds", |(_, it)| it.limit_seconds)

@@ -1,14 +1,13 @@
 //! What a setting changes: one plot for each swept setting and quantity, as in the paper's Fig. 6.
 
-use std::collections::BTreeSet;
-
 use super::{arm_stroke, marker_entry};
+use crate::experiments::grid::{join_settings, swept_keys};
 use crate::experiments::statistics::{convergence, median};
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry};
 use crate::report::figure::palette::{Ink, Shape};
 use crate::report::figure::scale::{Layout, Scale, short};
-use crate::report::figure::{Columns, Figure};
+use crate::report::figure::{Data, Figure};
 use crate::report::study::{Arm, Run, Study};
 use msf_support::duration::parse_duration;
 
@@ -62,7 +61,7 @@ struct Column<'a> {
 }
 
 pub(super) fn figures(study: &Study, width: f64) -> Vec<Figure> {
-    let keys: BTreeSet<&String> = study.arms.iter().flat_map(|arm| arm.swept.keys()).collect();
+    let keys = swept_keys(study.arms.iter().map(|arm| &arm.swept));
     let plots = keys.into_iter().flat_map(|key| QUANTITIES.iter().map(move |it| (key, it)));
     plots.filter_map(|(key, quantity)| figure(study, key, quantity, width)).collect()
 }
@@ -84,17 +83,19 @@ fn figure(study: &Study, key: &str, quantity: &Quantity, width: f64) -> Option<F
     let marks = if unit.is_some() { "markers" } else { "Markers" };
 
     let runs = columns.iter().flat_map(|it| it.values.iter().map(move |&value| (it, value)));
-    let data = Columns::of(runs)
+    let data = Data::default()
+        .fill(runs)
         .store(key, |(it, _)| it.setting)
         .store_some("relative", |(_, value)| Some(value / unit?))
         .store("arm", |(it, _)| &it.arm.name)
-        .store("value", |(_, value)| value);
+        .store("value", |(_, value)| value)
+        .finish();
     Some(Figure {
         name: format!("{}-{}", key.replace('.', "-"), quantity.name),
         title: format!("{} against {key}", quantity.title),
         caption: format!("{} {relation}{marks} are medians, and dots are runs.", quantity.meaning),
         drawing: Ok(draw(key, quantity, &columns, unit, width)),
-        data: data.finish(),
+        data,
     })
 }
 
@@ -110,10 +111,10 @@ fn find_baseline(study: &Study) -> Option<&Arm> {
 impl<'a> Column<'a> {
     fn of(arm: &'a Arm, key: &str, quantity: &Quantity) -> Option<Self> {
         let others = arm.swept.iter().filter(|(other, _)| *other != key);
-        let line: Vec<String> = others.map(|(key, value)| format!("{key} {value}")).collect();
+        let line = join_settings(others, ", ");
         let values: Vec<f64> = arm.runs.iter().filter_map(quantity.of).collect();
 
-        let column = Column { arm, setting: arm.swept.get(key)?, line: line.join(", "), values };
+        let column = Column { arm, setting: arm.swept.get(key)?, line, values };
         Some(column).filter(|it| !it.values.is_empty())
     }
 }

@@ -38,11 +38,7 @@ pub(crate) fn operator_yields<'a>(runs: impl Iterator<Item = &'a Run>) -> Vec<Op
             entry.survived += usize::from(row.survives == Some(true));
             entry.candidates += usize::from(suspected.contains(&row.id));
             let parents = row.parents.split(' ').filter_map(|id| run.evaluation(id.parse().ok()?));
-            let best =
-                parents.map(|parent| parent.t_score).fold(None, |best: Option<f64>, score| {
-                    Some(best.map_or(score, |best| best.max(score)))
-                });
-            if let Some(best) = best {
+            if let Some(best) = parents.map(|parent| parent.t_score).reduce(f64::max) {
                 entry.with_parents += 1;
                 entry.better += usize::from(row.valid && row.t_score > best);
             }

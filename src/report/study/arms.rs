@@ -12,7 +12,7 @@ use crate::experiments::tables::{Choice, Table, Tables};
 use crate::experiments::{ExperimentError, ExperimentFolder, names as layout, shown_name};
 use crate::report::error::ReportError;
 use crate::report::figure::letters::can_draw;
-use msf_support::storage::{RunDirectory, names, version};
+use msf_support::storage::{RecordError, RunDirectory, names, version};
 
 /// The most characters of a label that leave room for the plot below its legend.
 const LONGEST_LABEL: usize = 80;
@@ -59,6 +59,16 @@ impl Study {
     /// Reads the runs of all folders, each a run directory or an experiment. It keeps only the
     /// `chosen` arms, if there are any.
     pub(crate) fn read(folders: &[PathBuf], chosen: &[String]) -> Result<Self, ReportError> {
+        let mut study = Study::read_runs(folders)?;
+        study.label_arms();
+        study.choose_arms(chosen)?;
+        study.note_sweeps();
+        Ok(study)
+    }
+
+    /// The same runs in the same order, in arms without labels. The order numbers the causes of
+    /// nights that began at the same time.
+    pub(crate) fn read_runs(folders: &[PathBuf]) -> Result<Self, ReportError> {
         let mut study = Study::default();
         for folder in folders {
             version::check(folder)?;
@@ -78,9 +88,6 @@ impl Study {
             && study.runs().count() > 1
             && study.runs().any(knows_earlier);
         study.split_by_settings();
-        study.label_arms();
-        study.choose_arms(chosen)?;
-        study.note_sweeps();
         Ok(study)
     }
 
@@ -119,9 +126,9 @@ impl Study {
 
     /// The tables of each experiment; none of one without a finished run.
     pub(crate) fn make_tables(&self, choice: &Choice) -> Result<Vec<Vec<Table>>, ExperimentError> {
-        let make = |experiment: &Experiment| match Tables::of(&experiment.folder) {
+        let make = |experiment: &Experiment| match Tables::chosen(&experiment.folder, choice) {
             Err(ExperimentError::NothingFinished { .. }) => Ok(Vec::new()),
-            tables => Ok(tables?.choose(choice)?.all),
+            tables => Ok(tables?.all),
         };
         self.experiments.iter().map(make).collect()
     }
@@ -164,8 +171,7 @@ impl Study {
         let path = folder.join(layout::PLAN);
         let mut arms = folders(&folder.join(layout::RUNS))?;
         if path.is_file() {
-            let text = std::fs::read_to_string(&path)
-                .map_err(|source| ReportError::Read { path: path.clone(), source })?;
+            let text = std::fs::read_to_string(&path).map_err(RecordError::read(&path))?;
             let planned = ExperimentFolder::read(folder)?;
             if planned.plan.kind.baseline().is_none() {
                 return Err(ReportError::NoPlots {
@@ -233,8 +239,8 @@ impl Study {
         self.arms.len() > 1
     }
 
-    /// The names of the solvers, the target's and the reference's, if all runs have the same.
-    pub(crate) fn solvers(&self) -> (&str, &str) {
+    /// The target's and the reference's names as readers see them, if all runs have the same.
+    pub(crate) fn short_solvers(&self) -> (&str, &str) {
         let one = |of: fn(&Run) -> &str, role: &'static str| {
             let mut names = self.runs().map(of);
             let first = names.next().unwrap_or(role);
@@ -243,13 +249,7 @@ impl Study {
         let has_several = self.runs().any(|run| !run.config.further_references.is_empty());
         let reference =
             if has_several { "references" } else { one(|run| &run.config.reference, "reference") };
-        (one(|run| &run.config.target, "target"), reference)
-    }
-
-    /// The same as readers see them.
-    pub(crate) fn short_solvers(&self) -> (&str, &str) {
-        let (target, reference) = self.solvers();
-        (self.short(target), self.short(reference))
+        (self.short(one(|run| &run.config.target, "target")), self.short(reference))
     }
 
     /// A solver's name. A build has only as much of its path as tells it from the others.
@@ -271,7 +271,6 @@ impl Study {
 
 /// The folders in a folder, by name.
 fn folders(folder: &Path) -> Result<Vec<PathBuf>, ReportError> {
-    let paths =
-        entries(folder).map_err(|source| ReportError::Read { path: folder.into(), source })?;
+    let paths = entries(folder).map_err(RecordError::read(folder))?;
     Ok(paths.into_iter().filter(|path| path.is_dir()).collect())
 }

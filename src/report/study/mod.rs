@@ -9,7 +9,7 @@ mod triaged;
 use std::path::Path;
 
 pub(crate) use arms::{Arm, Experiment, Study};
-pub(crate) use run::{Member, Run, disagree};
+pub(crate) use run::{Run, disagree};
 pub(crate) use triaged::Distinct;
 
 /// The script in a folder of a result that is listed; if it cannot be read, that is said, and the

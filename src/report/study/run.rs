@@ -22,7 +22,7 @@ use crate::report::error::ReportError;
 use crate::report::series::shares::{Shares, shares};
 use msf_solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
 use msf_solvers::solver::answer::Answer;
-use msf_support::storage::{names, read_json, read_rows, version};
+use msf_support::storage::{RecordError, names, read_json, read_rows, version};
 
 /// A run as it is recorded so far.
 #[derive(Clone, Debug)]
@@ -84,17 +84,6 @@ pub(crate) struct Run {
     pub(in crate::report) causes: std::collections::BTreeMap<usize, CauseReport>,
 }
 
-/// A member of a run's result set, with its times at the highest limit at which they were measured.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Member {
-    pub id: u32,
-    pub limit_seconds: f64,
-    pub target_result: String,
-    pub target_seconds: f64,
-    pub reference_result: String,
-    pub reference_seconds: f64,
-}
-
 impl Run {
     pub(in crate::report) fn variant(&self) -> &str {
         self.config.variant.label()
@@ -105,8 +94,8 @@ impl Run {
         version::check(root)?;
         let config_path = root.join(names::CONFIG);
         let config = read_config(root)?;
-        let config_text = std::fs::read_to_string(&config_path)
-            .map_err(|source| ReportError::Read { path: config_path, source })?;
+        let config_text =
+            std::fs::read_to_string(&config_path).map_err(RecordError::read(&config_path))?;
         let environment =
             root.join(names::ENVIRONMENT).is_file().then(|| read_environment(root)).transpose()?;
         let (summary, defects) = (read_summary(root)?, read_defects(root)?);
@@ -197,20 +186,10 @@ impl Run {
         self.config.screening_limits().map_or(self.config.limit, |limits| limits.last).as_secs_f64()
     }
 
-    /// CPU seconds that the search paid for so far.
-    pub(crate) fn charged_seconds(&self) -> f64 {
-        self.sums.charged_seconds
-    }
-
-    /// CPU seconds of all evaluations' solver runs so far.
-    pub(crate) fn solver_seconds(&self) -> f64 {
-        self.sums.solver_seconds
-    }
-
     /// CPU seconds of all solver runs, those that confirmed too; not known while it goes on.
     pub(crate) fn all_solver_seconds(&self) -> f64 {
         let all = self.summary.as_ref().map_or(0.0, |summary| summary.solver_core_seconds);
-        all.max(self.solver_seconds())
+        all.max(self.sums.solver_seconds)
     }
 
     /// Lines that any script covered so far; none without counts.
@@ -233,24 +212,28 @@ impl Run {
 
     /// The result set: at the limit of `result_set.csv` if all of it was measured, else at the
     /// search limit.
-    pub(crate) fn results(&self) -> Vec<Member> {
-        if !self.is_measured() {
-            let rows = self.members.iter().filter_map(|id| self.evaluation(*id));
-            let member = |row: &EvaluationRow| {
-                // Screening stops a run early by its limit of work, or where no reference answers.
-                let is_stopped = self.config.screens && row.target_result == Answer::Timeout.name();
-                Member::of_search(
-                    row,
-                    self.limit_seconds().min(if is_stopped {
-                        row.target_seconds
-                    } else {
-                        f64::INFINITY
-                    }),
-                )
-            };
-            return rows.map(member).collect();
+    pub(crate) fn results(&self) -> Vec<ResultRow> {
+        if self.is_measured() {
+            return self.result_set.clone();
         }
-        self.result_set.iter().map(Member::from).collect()
+        self.members.iter().filter_map(|id| Some(self.result_of(self.evaluation(*id)?))).collect()
+    }
+
+    /// The times of the search as a measurement. A report shows no memory.
+    pub(in crate::report) fn result_of(&self, row: &EvaluationRow) -> ResultRow {
+        // Screening stops a run early by its limit of work, or where no reference answers.
+        let is_stopped = self.config.screens && row.target_result == Answer::Timeout.name();
+        let stopped_at = if is_stopped { row.target_seconds } else { f64::INFINITY };
+        ResultRow {
+            id: row.id,
+            limit_seconds: self.limit_seconds().min(stopped_at),
+            target_result: row.target_result.clone(),
+            target_seconds: row.target_seconds,
+            target_memory_bytes: 0,
+            reference_result: row.reference_result.clone(),
+            reference_seconds: row.reference_seconds,
+            reference_memory_bytes: 0,
+        }
     }
 
     /// The members of the result set on which the target ran out of time or memory.
@@ -266,18 +249,7 @@ fn result_set(root: &Path) -> Result<Vec<ResultRow>, ReportError> {
     Ok(rows)
 }
 
-impl Member {
-    fn of_search(row: &EvaluationRow, limit_seconds: f64) -> Self {
-        Member {
-            id: row.id,
-            limit_seconds,
-            target_result: row.target_result.clone(),
-            target_seconds: row.target_seconds,
-            reference_result: row.reference_result.clone(),
-            reference_seconds: row.reference_seconds,
-        }
-    }
-
+impl ResultRow {
     /// Whether the target answered.
     pub(crate) fn target_solved(&self) -> bool {
         is_solved_as_recorded(&self.target_result)
@@ -294,20 +266,6 @@ impl Member {
     }
 }
 
-impl From<&ResultRow> for Member {
-    fn from(row: &ResultRow) -> Self {
-        Member {
-            id: row.id,
-            limit_seconds: row.limit_seconds,
-            target_result: row.target_result.clone(),
-            target_seconds: row.target_seconds,
-            reference_result: row.reference_result.clone(),
-            reference_seconds: row.reference_seconds,
-        }
-    }
-}
-
-/// What the hunt in `folder` found; none if there was no hunt.
 /// Whether two results contradict each other.
 pub(crate) fn disagree(one: &str, other: &str) -> bool {
     is_solved_as_recorded(one) && is_solved_as_recorded(other) && one != other

@@ -8,7 +8,7 @@ use serde::Deserialize;
 use crate::defects::reports::severity::Class;
 use crate::defects::store::views::{CLUSTERS, JSON, SCRIPT};
 use crate::report::error::ReportError;
-use msf_support::storage::{RecordError, read_json};
+use msf_support::storage::read_json;
 
 /// The triage of a run: its list, `triage/triage.json`.
 #[derive(Clone, PartialEq, Debug, Default, Deserialize)]
@@ -16,8 +16,6 @@ use msf_support::storage::{RecordError, read_json};
 pub(crate) struct Triaged {
     /// The distinct defects, the worst first.
     pub defects: Vec<Distinct>,
-    /// The scripts that are in none of them.
-    pub dropped: Vec<Dropped>,
     /// Why it was stopped before its end, if it was.
     pub stopped: Option<String>,
 }
@@ -44,22 +42,11 @@ pub(crate) struct Distinct {
     pub found: Option<String>,
 }
 
-/// A script that is in no defect.
-#[derive(Clone, PartialEq, Debug, Deserialize)]
-pub(crate) struct Dropped {
-    /// Its name.
-    #[serde(rename = "instance")]
-    pub name: String,
-    /// Why.
-    pub reason: String,
-}
-
 /// What decides a defect's place.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 pub(crate) struct Severity {
     pub class: u8,
     pub ratio: f64,
-    pub complexity: u64,
 }
 
 /// A script that is a defect.
@@ -86,20 +73,16 @@ enum List {
 impl Triaged {
     /// The triage in a folder; none if there was none.
     pub(crate) fn read(folder: &Path) -> Result<Option<Triaged>, ReportError> {
-        let Some(mut triaged) = Triaged::list(folder)? else { return Ok(None) };
+        let mut triaged = match read_json::<List>(&folder.join(JSON))? {
+            Some(List::Whole(triaged)) => triaged,
+            Some(List::Defects(defects)) => Triaged { defects, stopped: None },
+            None => return Ok(None),
+        };
         for defect in &mut triaged.defects {
             let cluster = folder.join(CLUSTERS).join(format!("{:03}", defect.number));
             defect.found = script_in(&cluster, SCRIPT);
         }
         Ok(Some(triaged))
-    }
-
-    /// The same without the scripts as they were found.
-    pub(crate) fn list(folder: &Path) -> Result<Option<Triaged>, RecordError> {
-        Ok(read_json::<List>(&folder.join(JSON))?.map(|list| match list {
-            List::Whole(triaged) => triaged,
-            List::Defects(defects) => Triaged { defects, ..Triaged::default() },
-        }))
     }
 }
 
