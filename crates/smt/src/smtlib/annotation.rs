@@ -1,27 +1,21 @@
 //! The attributes of an annotation `(! t …)`, which are kept as text.
 
-use super::lexer::{Lexer, TokenKind};
+use super::lexer::{TokenKind, tokens};
 use super::symbol::Symbol;
 
 /// The name after `:named` in the text of an annotation's attributes.
 pub fn name_in(attributes: &str) -> Option<Symbol> {
-    let mut lexer = Lexer::new(attributes, false);
     let (mut follows, mut depth) = (false, 0_u32);
-    loop {
-        let token = lexer.next_token().ok()?;
-        let text = &attributes[token.start as usize..token.end as usize];
-        match token.kind {
-            TokenKind::End => return None,
-            TokenKind::LeftParenthesis => depth += 1,
-            TokenKind::RightParenthesis => depth = depth.saturating_sub(1),
-            TokenKind::Symbol if follows && depth == 0 => return Some(Symbol::new(text)),
-            TokenKind::QuotedSymbol if follows && depth == 0 => {
-                return Some(Symbol::new(&text[1..text.len() - 1]));
-            }
+    for token in tokens(attributes) {
+        match (token.kind, token.symbol_in(attributes)) {
+            (TokenKind::LeftParenthesis, _) => depth += 1,
+            (TokenKind::RightParenthesis, _) => depth = depth.saturating_sub(1),
+            (_, Some(name)) if follows && depth == 0 => return Some(Symbol::new(name)),
             _ => {}
         }
-        follows = token.kind == TokenKind::Keyword && text == ":named";
+        follows = &attributes[token.bytes()] == ":named";
     }
+    None
 }
 
 #[cfg(test)]

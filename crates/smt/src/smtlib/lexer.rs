@@ -1,5 +1,7 @@
 //! The lexer: text → tokens, in the words of the standard (section 3.1 of SMT-LIB 2.6).
 
+use std::ops::Range;
+
 /// The kinds of token.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TokenKind {
@@ -59,6 +61,28 @@ pub struct Token {
     pub end: u32,
 }
 
+impl Token {
+    pub(crate) fn bytes(self) -> Range<usize> {
+        self.start as usize..self.end as usize
+    }
+
+    /// The name of a symbol, without bars; `None` of another token.
+    #[inline]
+    pub(crate) fn symbol_in(self, text: &str) -> Option<&str> {
+        match self.kind {
+            TokenKind::Symbol => Some(&text[self.bytes()]),
+            TokenKind::QuotedSymbol => Some(&text[self.start as usize + 1..self.end as usize - 1]),
+            _ => None,
+        }
+    }
+}
+
+/// The tokens of a text in SMT-LIB 2.6, up to its end or its first error.
+pub(crate) fn tokens(text: &str) -> impl Iterator<Item = Token> {
+    let mut lexer = Lexer::new(text, false);
+    std::iter::from_fn(move || lexer.next_token().ok().filter(|it| it.kind != TokenKind::End))
+}
+
 /// What is wrong with the text at one place.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LexicalError {
@@ -107,7 +131,7 @@ pub fn is_symbol_byte(byte: u8) -> bool {
 }
 
 /// Reads tokens one after the other; never allocates.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Lexer<'a> {
     text: &'a str,
     position: usize,
@@ -312,15 +336,7 @@ mod tests {
     use super::*;
 
     fn kinds(text: &str) -> Vec<(TokenKind, &str)> {
-        let mut lexer = Lexer::new(text, false);
-        let mut tokens = Vec::new();
-        loop {
-            let token = lexer.next_token().unwrap();
-            if token.kind == TokenKind::End {
-                return tokens;
-            }
-            tokens.push((token.kind, &text[token.start as usize..token.end as usize]));
-        }
+        tokens(text).map(|token| (token.kind, &text[token.bytes()])).collect()
     }
 
     #[test]

@@ -25,9 +25,8 @@ const LOGICS: [Logic; 5] = [
 
 /// The smallest logic of those known here that has a script's sorts and functions.
 pub fn likely_logic(script: &Script) -> Option<&'static str> {
-    let terms = (0..script.terms.len() as u32).map(TermId);
     let sorts: HashSet<&str> =
-        terms.map(|term| script.terms.sort(term).expression().name.as_str()).collect();
+        script.terms.ids().map(|term| script.terms.sort(term).expression().name.as_str()).collect();
     let has_functions = script.declarations().any(|declared| !declared.parameters.is_empty());
 
     let fits = |logic: &&Logic| {
@@ -40,8 +39,7 @@ pub fn likely_logic(script: &Script) -> Option<&'static str> {
 
 /// Also counts terms that no command uses.
 pub fn has_quantifier(script: &Script) -> bool {
-    let mut terms = (0..script.terms.len() as u32).map(TermId);
-    terms.any(|term| matches!(script.terms.head(term), Head::Forall | Head::Exists))
+    script.terms.ids().any(|term| matches!(script.terms.head(term), Head::Forall | Head::Exists))
 }
 
 /// The likely logic, if the script is surely of it. Sorts do not tell whether it has quantifiers,
@@ -51,7 +49,7 @@ pub fn certain_logic(script: &Script) -> Option<&'static str> {
     let is_arithmetic = |term| {
         script.terms.sort(term) == Sort::INT && !matches!(script.terms.head(term), Head::Literal(_))
     };
-    let has_arithmetic = (0..script.terms.len() as u32).map(TermId).any(is_arithmetic);
+    let has_arithmetic = script.terms.ids().any(is_arithmetic);
 
     likely_logic(&script).filter(|_| !has_quantifier(&script) && !has_arithmetic)
 }
@@ -61,7 +59,6 @@ pub fn certain_logic(script: &Script) -> Option<&'static str> {
 fn nonlinear_logic(script: &Script) -> Option<&'static str> {
     let script = script.compacted();
     let terms = &script.terms;
-    let all = || (0..terms.len() as u32).map(TermId);
     let is_number = |term: &TermId| matches!(terms.head(*term), Head::Literal(_));
     let is_unknown = |term: &&TermId| match terms.head(**term) {
         Head::Operator(_) => !terms.arguments(**term).iter().all(is_number),
@@ -71,11 +68,11 @@ fn nonlinear_logic(script: &Script) -> Option<&'static str> {
         matches!(terms.head(term), Head::Operator(op) if op.name() == "*")
             && terms.arguments(term).iter().filter(is_unknown).count() > 1
     };
-    if !all().any(is_nonlinear) || has_quantifier(&script) {
+    if !terms.ids().any(is_nonlinear) || has_quantifier(&script) {
         return None;
     }
 
-    let has_only = |sorts: &[Sort]| all().all(|term| sorts.contains(&terms.sort(term)));
+    let has_only = |sorts: &[Sort]| terms.ids().all(|term| sorts.contains(&terms.sort(term)));
     if has_only(&[Sort::BOOL, Sort::INT]) {
         return Some("QF_UFNIA");
     }
@@ -133,10 +130,7 @@ mod tests {
 
     #[test]
     fn the_likely_logic_is_that_of_the_sorts() {
-        let logic = |text: &str| {
-            let script = Script::read(text);
-            likely_logic(&script)
-        };
+        let logic = |text: &str| likely_logic(&Script::read(text));
         assert_eq!(logic("(declare-fun x () String)(assert (< (str.len x) 3))"), Some("QF_S"));
         assert_eq!(
             logic("(declare-fun x () (_ BitVec 8))(assert (= x (bvmul x x)))"),

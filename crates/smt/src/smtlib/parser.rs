@@ -87,22 +87,17 @@ pub fn parse_all(
 ) -> (Script, Vec<ParseError>) {
     let mut parser = Parser { is_pedantic: true, ..Parser::new(text, *options, false) };
     let mut faults = Vec::new();
-    while faults.len() < limit {
-        let start = parser.lexer.position();
-        match parser.next_command() {
-            Ok(true) => {}
-            Ok(false) => break,
-            Err(fault) => {
-                faults.push(fault.located(text, source));
-                parser.abandon_command(start);
-            }
-        }
+    while faults.len() < limit
+        && let Some((_, fault)) = parser.read_to_fault()
+    {
+        faults.push(fault.located(text, source));
     }
     (parser.finish(), faults)
 }
 
 /// The parser's state between two tokens.
 #[expect(clippy::struct_excessive_bools, reason = "independent facts about a script")]
+#[derive(Default)]
 struct Parser<'a> {
     text: &'a str,
     lexer: Lexer<'a>,
@@ -163,36 +158,35 @@ impl<'a> Parser<'a> {
             dialect,
             lenient,
             suggests_names: true,
-            is_pedantic: false,
             scope: Scope::with_capacity((text.len() / 16).min(1 << 12)),
             // Scripts have a term every dozen bytes or so, fewer when they are long and repeat
             // themselves.
             terms: Terms::with_capacity((text.len() / 12).min(1 << 16)),
             commands: Vec::with_capacity((text.len() / 40).min(1 << 12)),
-            levels: Vec::new(),
-            global_declarations: false,
-            higher_order: false,
-            has_only_reals: false,
-            keeps_to_reals: OnceCell::new(),
-            has_sorts: false,
             frames: Vec::with_capacity(16),
             values: Vec::with_capacity(16),
-            let_names: Vec::new(),
-            binders: Vec::new(),
-            indices: Vec::new(),
-            named: Vec::new(),
-            bare_parametric: Vec::new(),
-            bit_vectors: FxHashMap::default(),
-            known_sorts: KnownSorts::default(),
-            extensions: FxHashSet::default(),
-            words: Vec::new(),
-            sorts: Vec::new(),
+            ..Parser::default()
         }
     }
 
     fn script(mut self) -> Parsed<Script> {
         while self.next_command()? {}
         Ok(self.finish())
+    }
+
+    /// Reads on past the next command that has a fault, and returns where that command begins.
+    fn read_to_fault(&mut self) -> Option<(usize, Fault)> {
+        loop {
+            let start = self.lexer.position();
+            match self.next_command() {
+                Ok(true) => {}
+                Ok(false) => return None,
+                Err(fault) => {
+                    self.abandon_command(start);
+                    return Some((start, fault));
+                }
+            }
+        }
     }
 
     fn finish(self) -> Script {
@@ -210,13 +204,7 @@ impl<'a> Parser<'a> {
 
     /// A symbol's text without bars.
     fn symbol_text(&self, token: Token, expected: &str) -> Parsed<&'a str> {
-        match token.kind {
-            TokenKind::Symbol => Ok(self.text(token)),
-            TokenKind::QuotedSymbol => {
-                Ok(&self.text[token.start as usize + 1..token.end as usize - 1])
-            }
-            _ => Err(self.unexpected(token, expected)),
-        }
+        token.symbol_in(self.text).ok_or_else(|| self.unexpected(token, expected))
     }
 
     /// Reads a symbol.

@@ -18,6 +18,7 @@ use super::term::{TermId, Terms};
 use term::Piece;
 
 pub use error::PrintError;
+pub(crate) use spelling::spell_symbol;
 pub use spelling::write_symbol;
 
 pub(super) use spelling::{is_simple, with_regex_sort};
@@ -119,25 +120,8 @@ pub fn print_term(terms: &Terms, term: TermId, dialect: Dialect) -> Result<Strin
 
 /// Names that the script declares although they are spellings of operators: usually none.
 fn clashing_declarations(script: &Script) -> Vec<Symbol> {
-    let mut clashing = Vec::new();
-    let mut check = |name: Symbol| {
-        if !table().readings(name).is_empty() {
-            clashing.push(name);
-        }
-    };
-    for command in &script.commands {
-        match command {
-            Command::Declare(declaration) => check(declaration.name),
-            Command::Define(definition) => check(definition.name),
-            Command::DefineRecursive(definitions) => {
-                for each in definitions {
-                    check(each.name);
-                }
-            }
-            _ => {}
-        }
-    }
-    clashing
+    let names = script.commands.iter().flat_map(Command::names);
+    names.filter(|&name| !table().readings(name).is_empty()).collect()
 }
 
 /// Writes commands and terms behind what `out` holds.

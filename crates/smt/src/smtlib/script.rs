@@ -120,6 +120,12 @@ impl Command {
         }
     }
 
+    /// The names that it declares or defines, unless it is kept as text.
+    pub(crate) fn names(&self) -> impl Iterator<Item = Symbol> {
+        let declared = if let Command::Declare(it) = self { Some(it.name) } else { None };
+        declared.into_iter().chain(self.definitions().iter().map(|it| it.name))
+    }
+
     pub fn is_definition(&self) -> bool {
         matches!(self, Command::Define(_) | Command::DefineRecursive(_))
     }
@@ -310,7 +316,6 @@ impl PartialEq for Script {
         // Compaction interns in the order of the commands, so equal scripts get equal ids.
         mine.commands == theirs.commands
             && mine.terms.len() == theirs.terms.len()
-            && (0..mine.terms.len() as u32)
-                .all(|id| mine.terms.parts(TermId(id)) == theirs.terms.parts(TermId(id)))
+            && mine.terms.ids().all(|id| mine.terms.parts(id) == theirs.terms.parts(id))
     }
 }

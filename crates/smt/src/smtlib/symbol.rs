@@ -7,7 +7,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::LazyLock;
 
 use parking_lot::Mutex;
-use rustc_hash::FxHashSet;
+use rustc_hash::FxHashMap;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::printer::is_simple;
@@ -27,38 +27,14 @@ struct Text {
     simple: bool,
 }
 
-impl PartialEq for Text {
-    fn eq(&self, other: &Self) -> bool {
-        self.text == other.text
-    }
-}
-
-impl Eq for Text {}
-
-impl Hash for Text {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.text.hash(state);
-    }
-}
-
-impl std::borrow::Borrow<str> for Text {
-    fn borrow(&self) -> &str {
-        &self.text
-    }
-}
+type Table = FxHashMap<&'static str, Symbol>;
 
 /// The process-wide table. Texts are leaked: searches use few distinct names, and a handle without
 /// a lifetime keeps terms copyable.
-static INTERNED: LazyLock<Mutex<FxHashSet<&'static Text>>> = LazyLock::new(Mutex::default);
+static INTERNED: LazyLock<Mutex<Table>> = LazyLock::new(Mutex::default);
 
 thread_local! {
-    static SEEN: RefCell<FxHashSet<&'static Text>> = RefCell::new(FxHashSet::default());
-}
-
-impl std::borrow::Borrow<str> for &'static Text {
-    fn borrow(&self) -> &str {
-        &self.text
-    }
+    static SEEN: RefCell<Table> = RefCell::default();
 }
 
 impl Symbol {
@@ -66,24 +42,24 @@ impl Symbol {
     pub fn new(text: &str) -> Self {
         // Most names were met by this thread before: no lock then.
         SEEN.with_borrow_mut(|seen| {
-            if let Some(found) = seen.get(text) {
-                return Symbol(found);
+            if let Some(&found) = seen.get(text) {
+                return found;
             }
             let symbol = Self::intern(text);
-            seen.insert(symbol.0);
+            seen.insert(symbol.as_str(), symbol);
             symbol
         })
     }
 
     fn intern(text: &str) -> Self {
         let mut interned = INTERNED.lock();
-        if let Some(found) = interned.get(text) {
-            return Symbol(found);
+        if let Some(&found) = interned.get(text) {
+            return found;
         }
-        let leaked: &'static Text =
-            Box::leak(Box::new(Text { text: text.into(), simple: is_simple(text) }));
-        interned.insert(leaked);
-        Symbol(leaked)
+        let symbol =
+            Symbol(Box::leak(Box::new(Text { text: text.into(), simple: is_simple(text) })));
+        interned.insert(symbol.as_str(), symbol);
+        symbol
     }
 
     /// The symbol's text, without bars.
@@ -149,11 +125,8 @@ impl<'de> Deserialize<'de> for Symbol {
 
 /// Reads a field that is a static text. Its type must be spelled `std::primitive::str`, or serde
 /// would borrow from the input.
-pub fn interned<'de, D: serde::Deserializer<'de>>(
-    deserializer: D,
-) -> Result<&'static str, D::Error> {
-    <String as serde::Deserialize>::deserialize(deserializer)
-        .map(|text| Symbol::new(&text).as_str())
+pub fn interned<'de, D: Deserializer<'de>>(deserializer: D) -> Result<&'static str, D::Error> {
+    Symbol::deserialize(deserializer).map(Symbol::as_str)
 }
 
 #[cfg(test)]

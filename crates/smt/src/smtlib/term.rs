@@ -224,6 +224,11 @@ impl Terms {
         self.nodes.len()
     }
 
+    /// All its terms, in use or not. Arguments precede their terms.
+    pub(crate) fn ids(&self) -> impl Iterator<Item = TermId> + use<> {
+        (0..self.len() as u32).map(TermId)
+    }
+
     /// Whether the arena holds no term.
     pub fn is_empty(&self) -> bool {
         self.nodes.is_empty()
@@ -280,13 +285,7 @@ impl Terms {
 
     /// A literal of any kind, from its text as code points.
     pub fn literal(&mut self, kind: LiteralKind, sort: Sort, text: &[u32]) -> TermId {
-        self.intern(Parts {
-            head: Head::Literal(kind),
-            sort,
-            arguments: &[],
-            words: text,
-            binders: &[],
-        })
+        self.intern(Parts { words: text, ..Parts::plain(Head::Literal(kind), sort, &[]) })
     }
 
     /// A declared symbol without arguments.
@@ -319,13 +318,7 @@ impl Terms {
         arguments: &[TermId],
         sort: Sort,
     ) -> TermId {
-        self.intern(Parts {
-            head: Head::Operator(op),
-            sort,
-            arguments,
-            words: indices,
-            binders: &[],
-        })
+        self.intern(Parts { words: indices, ..Parts::plain(Head::Operator(op), sort, arguments) })
     }
 
     /// All parts of a term.
@@ -377,26 +370,16 @@ impl Terms {
         self.rebuild(other, term, &mut |_, _| None)
     }
 
-    /// Copies `term` of `other` into this arena, asking `replace` at every distinct subterm,
+    /// Copies `root` of `other` into this arena, asking `replace` at every distinct subterm,
     /// parents first: `Some` stands in for the whole subterm, `None` copies the node and asks about
     /// its arguments.
     pub fn rebuild(
         &mut self,
         other: &Terms,
-        term: TermId,
-        replace: &mut dyn FnMut(&mut Terms, TermId) -> Option<TermId>,
-    ) -> TermId {
-        let mut done = rustc_hash::FxHashMap::default();
-        self.rebuild_into(other, term, replace, &mut done)
-    }
-
-    fn rebuild_into(
-        &mut self,
-        other: &Terms,
         root: TermId,
         replace: &mut dyn FnMut(&mut Terms, TermId) -> Option<TermId>,
-        done: &mut rustc_hash::FxHashMap<TermId, TermId>,
     ) -> TermId {
+        let mut done: rustc_hash::FxHashMap<TermId, TermId> = rustc_hash::FxHashMap::default();
         // An explicit stack: a seed may nest deeper than the thread's stack.
         let mut stack = vec![(root, false)];
         let mut copied = Vec::new();

@@ -1,29 +1,13 @@
 //! What the fragments of the paper's pair and of the standard admit.
 
 use super::*;
-use crate::smtlib::script::Declaration;
 
-/// A script that asserts `(= term term)`, which is as well-formed as `term`.
-fn asserting(build: impl FnOnce(&mut Terms) -> TermId) -> Script {
-    let mut script = Script::new();
-    let term = build(&mut script.terms);
-    script.commands.push(Command::Assert(term));
-    script
+fn asserting(term: &str) -> Script {
+    Script::read(&format!("(declare-const x Int)(assert {term})"))
 }
 
-fn apply(terms: &mut Terms, name: &str, indices: &[u32], arguments: &[TermId]) -> TermId {
-    let sorts: Vec<Sort> = arguments.iter().map(|&argument| terms.sort(argument)).collect();
-    let (op, sort) = table().resolve(name, indices, &sorts).expect("a well-sorted application");
-    terms.apply_indexed(op, indices, arguments, sort)
-}
-
-fn string(terms: &mut Terms, text: &str) -> TermId {
-    let text: Vec<u32> = text.chars().map(u32::from).collect();
-    terms.string(&text)
-}
-
-fn paper(build: impl FnOnce(&mut Terms) -> TermId) -> Result<(), Violation> {
-    Fragment::paper().admits(&asserting(build))
+fn paper(term: &str) -> Result<(), Violation> {
+    Fragment::paper().admits(&asserting(term))
 }
 
 #[test]
@@ -70,26 +54,16 @@ fn the_standard_has_what_the_paper_pair_lacks() {
 
 #[test]
 fn products_need_a_literal() {
-    let product = |terms: &mut Terms, linear: bool| {
-        let x = terms.constant(Symbol::new("x"), Sort::INT);
-        let five = terms.numeral(5);
-        let minus_five = apply(terms, "-", &[], &[five]);
-        apply(terms, "*", &[], &[if linear { minus_five } else { x }, x])
-    };
-    assert_eq!(paper(|terms| product(terms, true)), Ok(()));
-    assert_eq!(paper(|terms| product(terms, false)), Err(Violation::NonLinear("*")));
+    assert_eq!(paper("(= x (* (- 5) x))"), Ok(()));
+    assert_eq!(paper("(= x (* x x))"), Err(Violation::NonLinear("*")));
     let all = Fragment::paper().in_logic("ALL");
-    assert_eq!(all.admits(&asserting(|terms| product(terms, false))), Ok(()));
+    assert_eq!(all.admits(&asserting("(= x (* x x))")), Ok(()));
 }
 
 #[test]
 fn ranges_need_single_characters_in_order() {
-    let range = |low: &'static str, high: &'static str| {
-        paper(move |terms| {
-            let bounds = [string(terms, low), string(terms, high)];
-            apply(terms, "re.range", &[], &bounds)
-        })
-    };
+    let range =
+        |low: &str, high: &str| paper(&format!(r#"(str.in_re "" (re.range "{low}" "{high}"))"#));
     assert_eq!(range("a", "c"), Ok(()));
     for (low, high) in [("c", "a"), ("ab", "c"), ("", "c")] {
         assert_eq!(range(low, high), Err(Violation::LiteralArgument("re.range")));
@@ -98,62 +72,37 @@ fn ranges_need_single_characters_in_order() {
 
 #[test]
 fn regular_expressions_are_no_values() {
-    let compared = paper(|terms| {
-        let any = apply(terms, "re.allchar", &[], &[]);
-        apply(terms, "=", &[], &[any, any])
-    });
-    assert_eq!(compared, Err(Violation::RegexValue("=")));
-    let looped = paper(|terms| {
-        let any = apply(terms, "re.allchar", &[], &[]);
-        apply(terms, "re.loop", &[3, 1], &[any])
-    });
+    assert_eq!(paper("(= re.allchar re.allchar)"), Err(Violation::RegexValue("=")));
+    let looped = paper(r#"(str.in_re "" ((_ re.loop 3 1) re.allchar))"#);
     assert_eq!(looped, Err(Violation::LoopBounds("re.loop")));
 }
 
 #[test]
 fn orders_of_strings_are_not_chained() {
-    let order = |count: usize| {
-        paper(move |terms| {
-            let empty = string(terms, "");
-            apply(terms, "str.<=", &[], &vec![empty; count])
-        })
-    };
-    assert_eq!(order(2), Ok(()));
-    assert_eq!(order(3), Err(Violation::Chained("str.<=")));
+    assert_eq!(paper(r#"(str.<= "" "")"#), Ok(()));
+    assert_eq!(paper(r#"(str.<= "" "" "")"#), Err(Violation::Chained("str.<=")));
 }
 
 #[test]
 fn characters_are_bytes_but_in_the_standard() {
-    let build = |terms: &mut Terms| string(terms, "\u{100}");
-    assert_eq!(paper(build), Err(Violation::CodePoint(0x100, 0xFF)));
-    assert_eq!(Fragment::standard().admits(&asserting(build)), Ok(()));
+    let term = r#"(= "" "\u{100}")"#;
+    assert_eq!(paper(term), Err(Violation::CodePoint(0x100, 0xFF)));
+    assert_eq!(Fragment::standard().admits(&asserting(term)), Ok(()));
 }
 
 #[test]
 fn variables_have_the_logic_s_sorts() {
-    let mut script = Script::new();
     let name = Symbol::new("r");
-    script.commands.push(Command::Declare(Declaration {
-        name,
-        parameters: vec![],
-        sort: Sort::REGLAN,
-    }));
+    let script = Script::read("(declare-const r RegLan)");
     assert_eq!(Fragment::paper().admits(&script), Err(Violation::VariableSort(name, Sort::REGLAN)));
-    script.commands[0] =
-        Command::Declare(Declaration { name, parameters: vec![Sort::INT], sort: Sort::INT });
+    let script = Script::read("(declare-fun r (Int) Int)");
     assert_eq!(Fragment::paper().admits(&script), Err(Violation::Function(name)));
     assert_eq!(Fragment::paper().in_logic("QF_UFSLIA").admits(&script), Ok(()));
 }
 
 #[test]
 fn a_fragment_widens_to_what_a_script_needs() {
-    let script = asserting(|terms| {
-        let x = terms.constant(Symbol::new("x"), Sort::INT);
-        let quotient = apply(terms, "div", &[], &[x, x]);
-        let text = string(terms, "\u{20ac}");
-        let code = apply(terms, "str.to_code", &[], &[text]);
-        apply(terms, "<", &[], &[quotient, code])
-    });
+    let script = asserting(r#"(< (div x x) (str.to_code "\u{20ac}"))"#);
     assert!(Fragment::paper().admits(&script).is_err());
     assert_eq!(Fragment::paper().admitting(&script).admits(&script), Ok(()));
 }

@@ -2,6 +2,7 @@
 //! result.
 
 use super::super::lexer::Token;
+use super::super::printer::spell_symbol;
 use super::super::script::Command;
 use super::super::signature::{Bindings, Form, Reading, SortError, SortPattern, table};
 use super::super::sort::Sort;
@@ -10,7 +11,6 @@ use super::super::term::{Head, Parts, TermId};
 use super::Parser;
 use super::error::{Fault, Parsed, nearest};
 use super::scope::{Function, Meaning, NameId};
-use super::term::push_symbol;
 
 impl Parser<'_> {
     /// A symbol without arguments.
@@ -49,10 +49,10 @@ impl Parser<'_> {
             return Ok(negative);
         }
         if self.is_extension(name) {
-            return Ok(self.kept(name, Sort::UNKNOWN, &[]));
+            return Ok(self.kept(name, Sort::UNKNOWN, self.values.len()));
         }
         if self.lenient {
-            return Ok(self.unknown_application(name, &[]));
+            return Ok(self.unknown_application(name, self.values.len()));
         }
         Err(self.not_a_constant(name, token))
     }
@@ -97,25 +97,20 @@ impl Parser<'_> {
                 return Ok(term);
             }
         }
-        if let Some(term) = self.apply_converted(name, base) {
-            return Ok(term);
-        }
-        if let Some(term) = self.apply_to_functions(name, base) {
-            return Ok(term);
-        }
-        if let Some(term) = self.apply_partly(name, base).or_else(|| self.nested_xnor(name, base)) {
-            return Ok(term);
-        }
-        if let Some(term) = self.apply_to_reals(name, base) {
+        let unusual = self
+            .apply_converted(name, base)
+            .or_else(|| self.apply_to_functions(name, base))
+            .or_else(|| self.apply_partly(name, base))
+            .or_else(|| self.nested_xnor(name, base))
+            .or_else(|| self.apply_to_reals(name, base));
+        if let Some(term) = unusual {
             return Ok(term);
         }
         if self.is_extension(name) {
-            let arguments = self.values[base..].to_vec();
-            return Ok(self.kept(name, Sort::UNKNOWN, &arguments));
+            return Ok(self.kept(name, Sort::UNKNOWN, base));
         }
         if self.lenient {
-            let arguments = self.values[base..].to_vec();
-            return Ok(self.unknown_application(name, &arguments));
+            return Ok(self.unknown_application(name, base));
         }
         Err(self.misapplied(name, &[], offset))
     }
@@ -142,8 +137,7 @@ impl Parser<'_> {
         offset: u32,
     ) -> Parsed<TermId> {
         if self.lenient {
-            let arguments = self.values[base..].to_vec();
-            return Ok(self.kept(name, sort, &arguments));
+            return Ok(self.kept(name, sort, base));
         }
 
         let symbol = self.scope.symbol(name);
@@ -289,13 +283,9 @@ impl Parser<'_> {
             }
         }
         if self.lenient || self.is_indexed_extension(name) || self.is_float_with_exponent(name) {
-            let mut text = String::from("(_ ");
-            push_symbol(&mut text, self.scope.symbol(name).as_str());
-            for index in &self.indices[indices..] {
-                text.push(' ');
-                text.push_str(&index.to_string());
-            }
-            text.push(')');
+            let mut words = vec![spell_symbol(self.scope.symbol(name).as_str()).into_owned()];
+            words.extend(self.indices[indices..].iter().map(u32::to_string));
+            let text = format!("(_ {})", words.join(" "));
             let arguments = self.values[base..].to_vec();
             return Ok(self.verbatim(Symbol::new(&text), Sort::UNKNOWN, &arguments));
         }
@@ -342,7 +332,8 @@ impl Parser<'_> {
     }
 
     /// What lenient parsing makes of an application that does not check.
-    pub(super) fn unknown_application(&mut self, name: NameId, arguments: &[TermId]) -> TermId {
+    pub(super) fn unknown_application(&mut self, name: NameId, base: usize) -> TermId {
+        let arguments = &self.values[base..];
         let symbol = self.scope.symbol(name);
         if let Some(function) = self.scope.overloads(name).next() {
             let sort = function.result.ground().unwrap_or(Sort::UNKNOWN);
@@ -365,9 +356,7 @@ impl Parser<'_> {
                 _ => {}
             }
         }
-        let mut text = String::new();
-        push_symbol(&mut text, symbol.as_str());
-        self.verbatim(Symbol::new(&text), Sort::UNKNOWN, arguments)
+        self.kept(name, Sort::UNKNOWN, base)
     }
 
     /// The fault for a name that neither the script nor the table knows.

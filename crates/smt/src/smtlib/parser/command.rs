@@ -30,8 +30,7 @@ impl Parser<'_> {
         }
         let mark = self.scope.mark();
         match self.command(open, self.text(head)) {
-            Ok(Some(command)) => self.commands.push(command),
-            Ok(None) => {}
+            Ok(command) => self.commands.push(command),
             Err(fault) => {
                 // Only what this command bound: earlier declarations stay.
                 self.scope.undo(mark);
@@ -51,7 +50,7 @@ impl Parser<'_> {
         }
     }
 
-    fn command(&mut self, open: Token, name: &str) -> Parsed<Option<Command>> {
+    fn command(&mut self, open: Token, name: &str) -> Parsed<Command> {
         let command = match name {
             "assert" => {
                 let token = self.token()?;
@@ -84,22 +83,23 @@ impl Parser<'_> {
             "check-sat" => {
                 let token = self.token()?;
                 if token.kind == TokenKind::RightParenthesis {
-                    return Ok(Some(Command::CheckSat));
+                    return Ok(Command::CheckSat);
                 }
                 self.lexer.seek(token.start as usize);
                 // Z3 takes assumptions here too.
-                return Ok(Some(Command::CheckSatAssuming(self.terms_of_list(true)?)));
+                return Ok(Command::CheckSatAssuming(self.terms_of_list(true)?));
             }
-            _ => return self.other_command(open, name).map(Some),
+            _ => return self.other_command(open, name),
         };
         self.expect(TokenKind::RightParenthesis, "')' after the command")?;
-        Ok(Some(command))
+        Ok(command)
     }
 
     /// A command that is kept verbatim, though the scope may have to know of it.
     fn other_command(&mut self, open: Token, name: &str) -> Parsed<Command> {
         let inside = self.lexer.position();
-        let command = self.other(open)?;
+        let end = self.skip_list()?.end;
+        let command = Command::Other(self.verbatim_text(open.start, end));
         let after = self.lexer.position();
         let declares = match name {
             "declare-sort" => Self::declare_sort,
@@ -140,12 +140,6 @@ impl Parser<'_> {
         Ok(command)
     }
 
-    /// Everything up to the ')' that closes the command, as it is written.
-    fn other(&mut self, open: Token) -> Parsed<Command> {
-        let end = self.skip_list()?.end;
-        Ok(Command::Other(self.verbatim_text(open.start, end)))
-    }
-
     /// Terms up to the ')' of their list.
     fn terms_of_list(&mut self, boolean: bool) -> Parsed<Vec<TermId>> {
         let mut terms = Vec::new();
@@ -165,12 +159,7 @@ impl Parser<'_> {
     fn level(&mut self, push: bool) -> Parsed<Command> {
         let token = self.token()?;
         // Z3 reads `(push)` as `(push 1)`.
-        let count = if token.kind == TokenKind::RightParenthesis {
-            self.lexer.seek(token.start as usize);
-            1
-        } else {
-            self.index(token)?
-        };
+        let count = self.index_or(token, 1)?;
         if push {
             if count > MOST_LEVELS {
                 return Err(self.unexpected(token, format!("at most {MOST_LEVELS} levels")));
@@ -219,18 +208,7 @@ impl Parser<'_> {
         sort: Sort,
     ) -> Parsed<()> {
         let parameters = parameters.iter().map(|&sort| SortPattern::Sort(sort)).collect();
-        let result = SortPattern::Sort(sort);
-        self.declare_function(
-            name,
-            token,
-            Function {
-                variables: 0,
-                parameters,
-                result,
-                constructor: false,
-                previous: Meaning::Free,
-            },
-        )
+        self.declare_function(name, token, Function::plain(parameters, SortPattern::Sort(sort)))
     }
 
     pub(super) fn declare_function(

@@ -7,7 +7,8 @@ use super::super::sort::Sort;
 use super::super::symbol::Symbol;
 use super::Parser;
 use super::error::{Fault, Parsed};
-use super::scope::{Function, Meaning, NameId, SortMeaning};
+use super::scope::{Function, SortMeaning};
+use super::sort::applied_to_variables;
 
 /// A datatype whose constructors are being read.
 struct Datatype {
@@ -17,11 +18,12 @@ struct Datatype {
 
 impl Datatype {
     fn sort(&self) -> SortPattern {
-        if self.variables.is_empty() {
-            return SortPattern::Sort(Sort::named(self.name));
-        }
-        let arguments = (0..self.variables.len() as u8).map(SortPattern::Variable).collect();
-        SortPattern::Application { name: self.name, indices: Vec::new(), arguments }
+        applied_to_variables(self.name, self.variables.len())
+    }
+
+    /// A constructor, selector or tester.
+    fn member(&self, parameters: Vec<SortPattern>, result: SortPattern) -> Function {
+        Function { variables: self.variables.len(), ..Function::plain(parameters, result) }
     }
 }
 
@@ -167,7 +169,8 @@ impl<'a> Parser<'a> {
             let sort = self.token()?;
             let sort = self.sort_pattern(sort, &datatype.variables, 0)?;
             self.expect(TokenKind::RightParenthesis, "')' after the selector")?;
-            self.member(datatype, name, token, vec![datatype.sort()], sort.clone(), false)?;
+            let selector = datatype.member(vec![datatype.sort()], sort.clone());
+            self.declare_function(name, token, selector)?;
             sorts.push(sort);
         }
         Ok(sorts)
@@ -181,34 +184,14 @@ impl<'a> Parser<'a> {
         parameters: Vec<SortPattern>,
     ) -> Parsed<()> {
         let name = self.scope.name(text);
-        self.member(datatype, name, token, parameters, datatype.sort(), true)?;
+        let function = datatype.member(parameters, datatype.sort());
+        self.declare_function(name, token, Function { constructor: true, ..function })?;
         // The tester's name is no slice of the text: it lives as long as its symbol.
         let tester = self.scope.name(Symbol::new(&format!("is-{text}")).as_str());
-        if self.scope.is_declared(tester, &[datatype.sort()], &SortPattern::Sort(Sort::BOOL)) {
+        let function = datatype.member(vec![datatype.sort()], SortPattern::Sort(Sort::BOOL));
+        if self.scope.is_declared(tester, &function.parameters, &function.result) {
             return Ok(());
         }
-        self.member(
-            datatype,
-            tester,
-            token,
-            vec![datatype.sort()],
-            SortPattern::Sort(Sort::BOOL),
-            false,
-        )
-    }
-
-    fn member(
-        &mut self,
-        datatype: &Datatype,
-        name: NameId,
-        token: Token,
-        parameters: Vec<SortPattern>,
-        result: SortPattern,
-        constructor: bool,
-    ) -> Parsed<()> {
-        let variables = datatype.variables.len();
-        let function =
-            Function { variables, parameters, result, constructor, previous: Meaning::Free };
-        self.declare_function(name, token, function)
+        self.declare_function(tester, token, function)
     }
 }

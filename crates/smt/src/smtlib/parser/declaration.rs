@@ -43,15 +43,7 @@ impl NamesInText {
         // Lenient, because a name may be declared again after a `pop`.
         let mut parser =
             Parser::new(&text, ParseOptions { dialect: Some(Dialect::SmtLib26) }, true);
-        loop {
-            let start = parser.lexer.position();
-            match parser.next_command() {
-                Ok(true) => {}
-                Ok(false) => break,
-                Err(_) => parser.abandon_command(start),
-            }
-        }
-
+        while parser.read_to_fault().is_some() {}
         let declared: Vec<&str> = parser.scope.declared().collect();
         for word in declared {
             let name = parser.scope.name(word);
@@ -69,12 +61,7 @@ impl Parser<'_> {
         let name = Symbol::new(self.symbol("the name of the sort")?);
         let token = self.token()?;
         // Z3 reads `(declare-sort S)` as arity 0.
-        let arity = if token.kind == TokenKind::RightParenthesis {
-            self.lexer.seek(token.start as usize);
-            0
-        } else {
-            self.index(token)?
-        };
+        let arity = self.index_or(token, 0)?;
         self.has_sorts = true;
         self.scope.set_sort(name, SortMeaning::Declared(arity as usize));
         Ok(())

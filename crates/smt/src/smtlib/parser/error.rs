@@ -1,11 +1,13 @@
 //! Parse errors: where, what was found, what is wanted, and what to do.
 
-use std::fmt;
-
 use super::super::lexer::{LexicalError, line_and_column};
 
 /// What is wrong with a script, and where.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error(
+    "{file}:{line}:{column}: found {found}, expected {expected}{}",
+    .help.as_ref().map_or_default(|help| format!("; {help}"))
+)]
 pub struct ParseError {
     /// The file's name, as it was given.
     pub file: String,
@@ -20,16 +22,6 @@ pub struct ParseError {
     /// What to do about it, where there is a good guess.
     pub help: Option<String>,
 }
-
-impl fmt::Display for ParseError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ParseError { file, line, column, found, expected, help } = self;
-        write!(f, "{file}:{line}:{column}: found {found}, expected {expected}")?;
-        help.as_ref().map_or(Ok(()), |help| write!(f, "; {help}"))
-    }
-}
-
-impl std::error::Error for ParseError {}
 
 /// A parse error that knows only its offset: lines are counted once, when it leaves the parser. One
 /// pointer, so that results stay small.

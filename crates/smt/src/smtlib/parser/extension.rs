@@ -1,6 +1,7 @@
 //! What only some solvers have: which names are theirs, and how their terms are kept.
 
 use super::super::lexer::{Token, TokenKind};
+use super::super::printer::spell_symbol;
 use super::super::signature::{Bindings, Form, Op, Reading, table};
 use super::super::sort::{Sort, SortExpression};
 use super::super::symbol::Symbol;
@@ -8,7 +9,6 @@ use super::super::term::{Head, Parts, TermId};
 use super::Parser;
 use super::error::nearest;
 use super::scope::{Function, NameId};
-use super::term::push_symbol;
 
 /// Operators of Z3 and cvc5 that have no dot in their names, and that no generator should write.
 const PLAIN_NAMES: [&str; 8] =
@@ -34,8 +34,7 @@ impl Parser<'_> {
         };
         self.collect_sorts(base);
         let are_numbers = self.sorts.iter().all(|it| [Sort::INT, Sort::REAL].contains(it));
-        let arguments = self.values[base..].to_vec();
-        (are_numbers && self.sorts.contains(&Sort::REAL)).then(|| self.kept(name, sort, &arguments))
+        (are_numbers && self.sorts.contains(&Sort::REAL)).then(|| self.kept(name, sort, base))
     }
 
     /// Whether it is Z3's `to_fp` of a rounding mode, a significand and an exponent.
@@ -133,11 +132,10 @@ impl Parser<'_> {
         })
     }
 
-    /// The name, kept as it is written, applied to arguments if there are any.
-    pub(super) fn kept(&mut self, name: NameId, sort: Sort, arguments: &[TermId]) -> TermId {
-        let mut text = String::new();
-        push_symbol(&mut text, self.scope.symbol(name).as_str());
-        self.verbatim(Symbol::new(&text), sort, arguments)
+    /// The name, kept as it is written, applied to the values from `base` on if there are any.
+    pub(super) fn kept(&mut self, name: NameId, sort: Sort, base: usize) -> TermId {
+        let text = Symbol::new(&spell_symbol(self.scope.symbol(name).as_str()));
+        self.terms.intern(Parts::plain(Head::Verbatim(text), sort, &self.values[base..]))
     }
 
     /// The name applied to the values from `base` on, of which some are of unknown sort; none if
@@ -185,8 +183,7 @@ impl Parser<'_> {
         };
         let known = self.scope.readings(name).iter().any(has_forms);
         self.collect_sorts(base);
-        let arguments = self.values[base..].to_vec();
-        (known && self.scope.is_free(name)).then(|| self.kept(name, Sort::UNKNOWN, &arguments))
+        (known && self.scope.is_free(name)).then(|| self.kept(name, Sort::UNKNOWN, base))
     }
 
     /// The sort of a declared function's result, if the collected sorts that are known fit.

@@ -27,10 +27,8 @@ impl Parser<'_> {
             return Ok(false);
         }
         let position = self.lexer.position();
-        let opens_twice = self.token()?.kind == TokenKind::LeftParenthesis && {
-            let second = self.token()?.kind;
-            second == TokenKind::LeftParenthesis
-        };
+        let opens_twice = self.token()?.kind == TokenKind::LeftParenthesis
+            && self.token()?.kind == TokenKind::LeftParenthesis;
         self.lexer.seek(position);
         Ok(opens_twice)
     }
@@ -67,14 +65,8 @@ impl Parser<'_> {
             }
             _ => Sort::UNKNOWN,
         };
-        let head = Head::Binder(name);
-        let term = self.terms.intern(Parts {
-            head,
-            sort,
-            arguments: &self.values[base..],
-            words: &[],
-            binders: variables,
-        });
+        let parts = Parts::plain(Head::Binder(name), sort, &self.values[base..]);
+        let term = self.terms.intern(Parts { binders: variables, ..parts });
         self.binders.truncate(binders as usize);
         term
     }
@@ -189,12 +181,6 @@ impl Parser<'_> {
         }
         let (head, arguments, binders) =
             (parts.head, parts.arguments.to_vec(), parts.binders.to_vec());
-        self.terms.intern(Parts {
-            head,
-            sort,
-            arguments: &arguments,
-            words: &[],
-            binders: &binders,
-        })
+        self.terms.intern(Parts { binders: &binders, ..Parts::plain(head, sort, &arguments) })
     }
 }

@@ -4,6 +4,7 @@
 use super::super::bit_vector;
 use super::super::lexer::{Token, TokenKind};
 use super::super::literal::LARGEST_CODE_POINT;
+use super::super::printer::spell_symbol;
 use super::super::signature::Bindings;
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
@@ -11,7 +12,7 @@ use super::super::term::{Head, LiteralKind, Parts, TermId};
 use super::Parser;
 use super::error::{Fault, Parsed};
 use super::scope::{Meaning, NameId};
-use super::term::{FrameKind, push_symbol};
+use super::term::FrameKind;
 
 impl Parser<'_> {
     /// After `((`: the head of an application, `_ f i…)` or `as f S)`.
@@ -26,18 +27,11 @@ impl Parser<'_> {
                 }
                 let name = self.scope.name(text);
                 let indices = self.indices.len() as u32;
-                loop {
-                    let token = self.token()?;
-                    match token.kind {
-                        TokenKind::RightParenthesis => {
-                            return Ok(FrameKind::Indexed { name, indices });
-                        }
-                        TokenKind::Numeral => self.indices.push(self.index(token)?),
-                        _ if self.keeps_indices(name, token) => {
-                            self.indices.truncate(indices as usize);
-                            return self.verbatim_head(offset, token, Sort::UNKNOWN);
-                        }
-                        _ => return Err(self.unexpected(token, "a numeral index or ')'")),
+                match self.read_indices(name)? {
+                    None => Ok(FrameKind::Indexed { name, indices }),
+                    Some(token) => {
+                        let text = self.verbatim_identifier(offset, token)?;
+                        Ok(FrameKind::Verbatim { text, sort: Sort::UNKNOWN })
                     }
                 }
             }
@@ -61,6 +55,25 @@ impl Parser<'_> {
         }
     }
 
+    /// Reads numerals into [`Parser::indices`] up to their ')'. If another index makes the
+    /// identifier one that is kept as it is written, drops them and returns that index.
+    #[inline]
+    fn read_indices(&mut self, name: NameId) -> Parsed<Option<Token>> {
+        let first = self.indices.len();
+        loop {
+            let token = self.token()?;
+            match token.kind {
+                TokenKind::RightParenthesis => return Ok(None),
+                TokenKind::Numeral => self.indices.push(self.index(token)?),
+                _ if self.keeps_indices(name, token) => {
+                    self.indices.truncate(first);
+                    return Ok(Some(token));
+                }
+                _ => return Err(self.unexpected(token, "a numeral index or ')'")),
+            }
+        }
+    }
+
     /// `(_ is c)` or `(_ update s)`, kept as it is written.
     fn tester_or_update(&mut self, offset: u32, tester: bool) -> Parsed<FrameKind> {
         let token = self.token()?;
@@ -73,20 +86,18 @@ impl Parser<'_> {
                 return Err(self.unknown(name, token.start));
             }
         }
-        self.verbatim_head(offset, token, if tester { Sort::BOOL } else { Sort::UNKNOWN })
+        let text = self.verbatim_identifier(offset, token)?;
+        Ok(FrameKind::Verbatim { text, sort: if tester { Sort::BOOL } else { Sort::UNKNOWN } })
     }
 
     /// The text from `offset` to the ')' that closes it, `token` being the last token that was
     /// read.
-    fn verbatim_head(&mut self, offset: u32, token: Token, sort: Sort) -> Parsed<FrameKind> {
+    fn verbatim_identifier(&mut self, offset: u32, token: Token) -> Parsed<Symbol> {
         if token.kind == TokenKind::LeftParenthesis {
             self.skip_list()?;
         }
         let end = self.skip_list()?.end;
-        Ok(FrameKind::Verbatim {
-            text: Symbol::new(&self.text[offset as usize..end as usize]),
-            sort,
-        })
+        Ok(Symbol::new(&self.text[offset as usize..end as usize]))
     }
 
     /// After `(_` in the place of a term.
@@ -98,23 +109,10 @@ impl Parser<'_> {
         }
         let name = self.scope.name(text);
         let first = self.indices.len();
-        loop {
-            let token = self.token()?;
-            match token.kind {
-                TokenKind::RightParenthesis => break,
-                TokenKind::Numeral => self.indices.push(self.index(token)?),
-                _ if self.keeps_indices(name, token) => {
-                    self.indices.truncate(first);
-                    let sort = self.sort_of_function_index(text, token);
-                    let FrameKind::Verbatim { text, sort } =
-                        self.verbatim_head(offset, token, sort)?
-                    else {
-                        return Err(Fault::new(offset, "an indexed identifier", "numeral indices"));
-                    };
-                    return Ok(self.verbatim(text, sort, &[]));
-                }
-                _ => return Err(self.unexpected(token, "a numeral index or ')'")),
-            }
+        if let Some(token) = self.read_indices(name)? {
+            let sort = self.sort_of_function_index(text, token);
+            let text = self.verbatim_identifier(offset, token)?;
+            return Ok(self.verbatim(text, sort, &[]));
         }
         let digits = text
             .strip_prefix("bv")
@@ -202,12 +200,7 @@ impl Parser<'_> {
     }
 
     fn qualified_text(&self, name: NameId, sort: Sort) -> Symbol {
-        let mut text = String::from("(as ");
-        push_symbol(&mut text, self.scope.symbol(name).as_str());
-        text.push(' ');
-        text.push_str(&sort.to_string());
-        text.push(')');
-        Symbol::new(&text)
+        Symbol::new(&format!("(as {} {sort})", spell_symbol(self.scope.symbol(name).as_str())))
     }
 
     pub(super) fn verbatim(&mut self, text: Symbol, sort: Sort, arguments: &[TermId]) -> TermId {

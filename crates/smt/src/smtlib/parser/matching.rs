@@ -1,6 +1,7 @@
 //! Reads the cases of `match`.
 
 use super::super::lexer::{Token, TokenKind};
+use super::super::printer::spell_symbol;
 use super::super::signature::{Bindings, SortPattern};
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
@@ -8,7 +9,7 @@ use super::super::term::{Head, TermId};
 use super::Parser;
 use super::error::{Fault, Parsed};
 use super::scope::{Mark, Meaning, NameId};
-use super::term::{Frame, FrameKind, push_symbol};
+use super::term::{Frame, FrameKind};
 
 impl<'a> Parser<'a> {
     /// After a case's body: the next case, or the finished match.
@@ -35,19 +36,13 @@ impl<'a> Parser<'a> {
         Ok(None)
     }
 
-    pub(super) fn match_case(&mut self, binders: u32) -> Parsed<()> {
-        self.expect(TokenKind::LeftParenthesis, "'(' and a case such as (pattern term)")?;
-        self.match_pattern(binders)
-    }
-
     /// Reads a pattern and opens its body. The pattern's text takes the place of a bound variable.
-    fn match_pattern(&mut self, binders: u32) -> Parsed<()> {
+    pub(super) fn match_pattern(&mut self, binders: u32) -> Parsed<()> {
         let mark = self.scope.mark();
         let Some(frame) = self.frames.last() else { return Ok(()) };
         let subject = self.terms.sort(self.values[frame.base as usize]);
         let token = self.token()?;
-        let mut text = String::new();
-        if token.kind == TokenKind::LeftParenthesis {
+        let text = if token.kind == TokenKind::LeftParenthesis {
             let head = self.token()?;
             let constructor = self.symbol_text(head, "a constructor")?;
             let mut variables = Vec::new();
@@ -59,21 +54,17 @@ impl<'a> Parser<'a> {
                 variables.push(self.symbol_text(token, "a variable of the pattern")?);
             }
             self.bind_pattern(head, constructor, &variables, subject)?;
-            text.push('(');
-            push_symbol(&mut text, constructor);
-            for variable in variables {
-                text.push(' ');
-                push_symbol(&mut text, variable);
-            }
-            text.push(')');
+            let words: Vec<_> =
+                std::iter::once(constructor).chain(variables).map(spell_symbol).collect();
+            format!("({})", words.join(" "))
         } else {
             let word = self.symbol_text(token, "a pattern")?;
-            push_symbol(&mut text, word);
             let name = self.scope.name(word);
             if !self.is_constructor(name) {
                 self.scope.set(name, Meaning::Bound(subject));
             }
-        }
+            spell_symbol(word).into_owned()
+        };
         self.binders.push((Symbol::new(&text), subject));
         if let Some(frame) = self.frames.last_mut() {
             frame.kind = FrameKind::MatchBody { binders, mark };

@@ -1,6 +1,6 @@
 //! Numbers: literals, what solvers read as literals, and integers where reals are wanted.
 
-use super::super::lexer::{Lexer, TokenKind};
+use super::super::lexer::tokens;
 use super::super::signature::table;
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
@@ -23,12 +23,7 @@ pub(crate) fn is_of_reals(logic: &str) -> bool {
 /// Whether a script has nothing that may need an integer. Z3 takes such terms in any logic, and
 /// `reset` ends the logic.
 pub(super) fn keeps_to_reals(text: &str) -> bool {
-    let mut lexer = Lexer::new(text, false);
-    let tokens =
-        std::iter::from_fn(|| lexer.next_token().ok().filter(|it| it.kind != TokenKind::End));
-    let symbols =
-        tokens.filter(|it| matches!(it.kind, TokenKind::Symbol | TokenKind::QuotedSymbol));
-    symbols.map(|it| text[it.start as usize..it.end as usize].trim_matches('|')).all(|word| {
+    tokens(text).filter_map(|token| token.symbol_in(text)).all(|word| {
         !["Int", "_", "reset"].contains(&word)
             && (OF_REALS.contains(&word) || table().readings(Symbol::new(word)).is_empty())
     })
@@ -121,8 +116,7 @@ impl Parser<'_> {
 
 #[cfg(test)]
 mod tests {
-    use crate::smtlib::dialect::Dialect;
-    use crate::smtlib::parser::{ParseOptions, parse};
+    use crate::smtlib::script::Script;
 
     #[test]
     fn numerals_are_reals_only_in_a_script_that_keeps_to_its_logic_of_reals() {
@@ -132,8 +126,7 @@ mod tests {
             ("(= (str.at \"a\" 0) \"a\")", "(= (str.at \"a\" 0) \"a\")"),
         ] {
             let text = format!("(set-logic QF_LRA)(declare-const r Real)(assert {written})");
-            let script = parse(&text, "", &ParseOptions::default()).expect("a script");
-            let text = script.to_text(Dialect::SmtLib26).expect("it prints");
+            let text = Script::read(&text).print();
             assert!(text.contains(printed), "{text}");
         }
     }

@@ -1,9 +1,9 @@
 //! Names and what they mean: the parser's symbol table, with undo for binders, `push` and `pop`.
 
-use std::hash::{Hash, Hasher};
+use std::hash::BuildHasher;
 
 use hashbrown::HashTable;
-use rustc_hash::{FxHashMap, FxHasher};
+use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use super::super::signature::{Reading, SortPattern, table};
 use super::super::sort::Sort;
@@ -39,6 +39,13 @@ pub(super) struct Function {
     pub previous: Meaning,
 }
 
+impl Function {
+    /// One without sort variables that is no constructor.
+    pub(super) fn plain(parameters: Vec<SortPattern>, result: SortPattern) -> Self {
+        Function { variables: 0, parameters, result, constructor: false, previous: Meaning::Free }
+    }
+}
+
 /// What a declared sort symbol stands for.
 #[derive(Clone, Debug)]
 pub(super) enum SortMeaning {
@@ -72,12 +79,6 @@ pub(super) struct Scope<'a> {
     sort_trail: Vec<(Symbol, Option<SortMeaning>)>,
 }
 
-fn hash_of(text: &str) -> u64 {
-    let mut hasher = FxHasher::default();
-    text.hash(&mut hasher);
-    hasher.finish()
-}
-
 impl<'a> Scope<'a> {
     /// An empty scope with room for this many names.
     pub(super) fn with_capacity(names: usize) -> Self {
@@ -91,7 +92,7 @@ impl<'a> Scope<'a> {
     /// The name with this text, without bars.
     #[inline]
     pub(super) fn name(&mut self, text: &'a str) -> NameId {
-        let hash = hash_of(text);
+        let hash = FxBuildHasher.hash_one(text);
         let names = &self.names;
         if let Some(&found) = self.table.find(hash, |&other| names[other as usize].text == text) {
             return NameId(found);
@@ -109,7 +110,8 @@ impl<'a> Scope<'a> {
             readings: table().readings(symbol),
         });
         let names = &self.names;
-        self.table.insert_unique(hash, id, |&other| hash_of(names[other as usize].text));
+        self.table
+            .insert_unique(hash, id, |&other| FxBuildHasher.hash_one(names[other as usize].text));
         NameId(id)
     }
 
@@ -173,14 +175,7 @@ impl<'a> Scope<'a> {
         function.previous = match previous {
             // A constant becomes a link of the chain, so that both can be found.
             Meaning::Constant(sort) => {
-                let link = Function {
-                    variables: 0,
-                    parameters: Vec::new(),
-                    result: SortPattern::Sort(sort),
-                    constructor: false,
-                    previous: Meaning::Free,
-                };
-                self.functions.push(link);
+                self.functions.push(Function::plain(Vec::new(), SortPattern::Sort(sort)));
                 Meaning::Functions(self.functions.len() as u32 - 1)
             }
             Meaning::Bound(_) => Meaning::Free,

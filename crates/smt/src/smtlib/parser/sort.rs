@@ -1,7 +1,7 @@
 //! Reads sorts.
 
 use super::super::lexer::{Token, TokenKind};
-use super::super::signature::{Bindings, IndexPattern, SortError, SortPattern, table};
+use super::super::signature::{SortError, SortPattern, table};
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
 use super::Parser;
@@ -96,6 +96,15 @@ impl Parser<'_> {
         }
     }
 
+    /// A numeral, or `default` if the token is the ')' after it, which is then read again.
+    pub(super) fn index_or(&mut self, token: Token, default: u32) -> Parsed<u32> {
+        if token.kind != TokenKind::RightParenthesis {
+            return self.index(token);
+        }
+        self.lexer.seek(token.start as usize);
+        Ok(default)
+    }
+
     fn named_sort(
         &mut self,
         token: Token,
@@ -128,9 +137,7 @@ impl Parser<'_> {
                 Some(SortMeaning::Declared(arity) | SortMeaning::Defined(arity, _)) => Some(*arity),
             };
             if arguments.is_empty() && self.bare_parametric.contains(&name) {
-                let variables =
-                    (0..arity.unwrap_or_default() as u8).map(SortPattern::Variable).collect();
-                return Ok(applied(name, variables));
+                return Ok(applied_to_variables(name, arity.unwrap_or_default()));
             }
             if arity.is_some_and(|arity| arity != arguments.len()) {
                 let expected = format!("{} argument sorts for {name}", arity.unwrap_or_default());
@@ -198,33 +205,19 @@ fn applied(name: Symbol, arguments: Vec<SortPattern>) -> SortPattern {
     }
 }
 
+/// A parametric sort with its own parameters as its arguments.
+pub(super) fn applied_to_variables(name: Symbol, arity: usize) -> SortPattern {
+    applied(name, (0..arity as u8).map(SortPattern::Variable).collect())
+}
+
 /// A defined sort's pattern with its parameters replaced.
 fn substituted(pattern: &SortPattern, arguments: &[SortPattern]) -> SortPattern {
     match pattern {
         SortPattern::Sort(sort) => SortPattern::Sort(*sort),
         SortPattern::Variable(variable) => arguments[usize::from(*variable)].clone(),
-        SortPattern::Application { name, indices, arguments: inner } => {
-            let inner: Vec<SortPattern> =
-                inner.iter().map(|each| substituted(each, arguments)).collect();
-            let replaced = SortPattern::Application {
-                name: *name,
-                indices: indices.clone(),
-                arguments: inner,
-            };
-            let ground =
-                is_ground(&replaced).then(|| replaced.instantiate(&Bindings::default())).flatten();
-            ground.map_or(replaced, SortPattern::Sort)
-        }
-    }
-}
-
-fn is_ground(pattern: &SortPattern) -> bool {
-    match pattern {
-        SortPattern::Sort(_) => true,
-        SortPattern::Variable(_) => false,
-        SortPattern::Application { indices, arguments, .. } => {
-            indices.iter().all(|index| matches!(index, IndexPattern::Numeral(_)))
-                && arguments.iter().all(is_ground)
+        // In a script, a sort with indices has no variables.
+        SortPattern::Application { name, arguments: inner, .. } => {
+            applied(*name, inner.iter().map(|each| substituted(each, arguments)).collect())
         }
     }
 }

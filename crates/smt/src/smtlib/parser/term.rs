@@ -1,10 +1,10 @@
 //! Reads terms, with a stack of open terms, so that no nesting is too deep.
 
 use super::super::lexer::{Token, TokenKind};
+use super::super::literal;
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
 use super::super::term::{Head, LiteralKind, Parts, TermId};
-use super::super::{literal, printer};
 use super::Parser;
 use super::error::{Fault, Parsed};
 use super::scope::{Mark, Meaning, NameId};
@@ -100,7 +100,11 @@ impl Parser<'_> {
                 FrameKind::MatchSubject { binders } => {
                     self.values.push(value);
                     self.expect(TokenKind::LeftParenthesis, "'(' and the cases of the match")?;
-                    self.match_case(binders)?;
+                    self.expect(
+                        TokenKind::LeftParenthesis,
+                        "'(' and a case such as (pattern term)",
+                    )?;
+                    self.match_pattern(binders)?;
                     return Ok(None);
                 }
                 FrameKind::MatchBody { binders, mark } => {
@@ -204,11 +208,7 @@ impl Parser<'_> {
             TokenKind::Symbol if self.text(token).starts_with('#') => {
                 Ok(self.verbatim(Symbol::new(self.text(token)), Sort::UNKNOWN, &[]))
             }
-            TokenKind::Symbol => {
-                let name = self.scope.name(self.text(token));
-                self.constant(name, token)
-            }
-            TokenKind::QuotedSymbol => {
+            TokenKind::Symbol | TokenKind::QuotedSymbol => {
                 let name = self.scope.name(self.symbol_text(token, "a symbol")?);
                 self.constant(name, token)
             }
@@ -303,19 +303,12 @@ impl Parser<'_> {
 
     /// Reads `(x S)…)` and binds the variables, in [`Parser::binders`] too.
     pub(super) fn sorted_variables(&mut self) -> Parsed<()> {
-        let first = self.binders.len();
-        let mut names = Vec::new();
         while self.open_next_item("a sorted variable such as (x Int)")? {
             let text = self.symbol("the name of a variable")?;
             let name = self.scope.name(text);
             let sort = self.sort()?;
             self.expect(TokenKind::RightParenthesis, "')' after the sorted variable")?;
-            names.push(name);
-            self.binders.push((self.scope.symbol(name), sort));
-        }
-        for (name, position) in names.into_iter().zip(first..) {
-            let sort = self.binders[position].1;
-            self.scope.set(name, Meaning::Bound(sort));
+            self.bind(name, sort);
         }
         Ok(())
     }
@@ -403,10 +396,4 @@ impl Parser<'_> {
         }
         Err(Fault::new(offset, format!("{what} of sort {found}"), format!("sort {sort}")))
     }
-}
-
-/// Appends a symbol, with bars where it needs them.
-pub(super) fn push_symbol(text: &mut String, symbol: &str) {
-    // Writing to a string cannot fail.
-    let _ = printer::write_symbol(text, symbol);
 }

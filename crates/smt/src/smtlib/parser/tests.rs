@@ -5,13 +5,13 @@ fn error(text: &str) -> String {
     parse(text, "t.smt2", &ParseOptions::default()).unwrap_err().to_string()
 }
 
+fn print_assertions(script: &Script, dialect: Dialect) -> Vec<String> {
+    script.assertions().map(|term| print_term(&script.terms, term, dialect).unwrap()).collect()
+}
+
 /// The assertions of a script, printed in 2.6.
 fn assertions(text: &str) -> Vec<String> {
-    let script = Script::read(text);
-    script
-        .assertions()
-        .map(|term| print_term(&script.terms, term, Dialect::SmtLib26).unwrap())
-        .collect()
+    print_assertions(&Script::read(text), Dialect::SmtLib26)
 }
 
 #[test]
@@ -138,10 +138,7 @@ fn omitted_and_odd_arguments_become_the_standards() {
                 (assert (StartsWith x \"a\"))\n(assert (str.in_re x (re.loop re.allchar 1 2)))\
                 (assert (= x (_ char #x41) (as seq.empty String)))\n(assert (= 007 (_ bv5 4)))";
     let (script, errors) = parse_all(text, "t.smt2", &ParseOptions::default(), 20);
-    let printed: Vec<String> = script
-        .assertions()
-        .map(|term| print_term(&script.terms, term, Dialect::SmtLib26).unwrap())
-        .collect();
+    let printed = print_assertions(&script, Dialect::SmtLib26);
     assert_eq!(
         printed,
         [
@@ -187,10 +184,7 @@ fn set_info_versions_decide_how_literals_are_read() {
 fn an_operator_that_does_not_check_is_kept_with_its_arguments_in_order() {
     let text = "(declare-const x Int)(assert (StartsWith x \"a\"))(assert (str.prefixof x \"a\"))";
     let script = parse_lenient(text, "t.smt2", &ParseOptions::default()).unwrap();
-    let printed: Vec<String> = script
-        .assertions()
-        .map(|term| print_term(&script.terms, term, Dialect::SmtLib20).unwrap())
-        .collect();
+    let printed = print_assertions(&script, Dialect::SmtLib20);
     assert_eq!(printed, ["(StartsWith x \"a\")", "(StartsWith \"a\" x)"]);
 }
 

@@ -19,19 +19,12 @@ pub fn parse_keeping(
     options: ParseOptions,
 ) -> Result<(Script, Option<ParseError>), ParseError> {
     let (mut parser, mut first) = (Parser::new(text, options, false), None);
-    loop {
-        let start = parser.lexer.position();
-        match parser.next_command() {
-            Ok(true) => {}
-            Ok(false) => return Ok((parser.finish(), first)),
-            Err(fault) => {
-                let first = first.get_or_insert_with(|| fault.located(text, source));
-                parser.suggests_names = false;
-                parser.abandon_command(start);
-                parser.keep_command(start).ok_or_else(|| first.clone())?;
-            }
-        }
+    while let Some((start, fault)) = parser.read_to_fault() {
+        let first = first.get_or_insert_with(|| fault.located(text, source));
+        parser.suggests_names = false;
+        parser.keep_command(start).ok_or_else(|| first.clone())?;
     }
+    Ok((parser.finish(), first))
 }
 
 impl Parser<'_> {

@@ -42,17 +42,17 @@ pub(in super::super) fn is_simple(name: &str) -> bool {
     }
 }
 
+/// `name` as an SMT-LIB symbol, with bars where a simple symbol could not carry it.
+pub(crate) fn spell_symbol(name: &str) -> Cow<'_, str> {
+    if is_simple(name) { Cow::Borrowed(name) } else { Cow::Owned(format!("|{name}|")) }
+}
+
 /// Writes `name` as an SMT-LIB symbol, with bars where a simple symbol could not carry it.
 ///
 /// # Errors
 /// Those of `out`.
 pub fn write_symbol(out: &mut dyn fmt::Write, name: &str) -> fmt::Result {
-    if is_simple(name) {
-        return out.write_str(name);
-    }
-    out.write_str("|")?;
-    out.write_str(name)?;
-    out.write_str("|")
+    out.write_str(&spell_symbol(name))
 }
 
 /// A text with the dialect's name for the sort of regular languages. Z3 before 4.8.9 knows only the

@@ -11,13 +11,17 @@ impl Signature {
 
     /// The parameter that the argument at `position` of `count` belongs to.
     pub fn parameter(&self, position: usize, count: usize) -> Option<&SortPattern> {
+        self.parameters.get(self.parameter_place(position, count))
+    }
+
+    /// The place of that parameter.
+    #[inline]
+    pub(super) fn parameter_place(&self, position: usize, count: usize) -> usize {
         match self.associativity {
-            None => self.parameters.get(position),
-            Some(Associativity::LeftAssoc) => self.parameters.get(position.min(1)),
-            Some(Associativity::RightAssoc) => {
-                self.parameters.get(usize::from(position + 1 == count))
-            }
-            Some(Associativity::Chainable | Associativity::Pairwise) => self.parameters.first(),
+            None => position,
+            Some(Associativity::LeftAssoc) => position.min(1),
+            Some(Associativity::RightAssoc) => usize::from(position + 1 == count),
+            Some(Associativity::Chainable | Associativity::Pairwise) => 0,
         }
     }
 

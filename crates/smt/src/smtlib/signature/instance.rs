@@ -23,18 +23,17 @@ pub struct Instance {
 }
 
 impl Instance {
+    /// Neighbouring instances of one operator together.
+    pub(crate) fn group_by_operator(instances: &[Instance]) -> Vec<Vec<Instance>> {
+        instances.chunk_by(|one, other| one.op == other.op).map(<[Instance]>::to_vec).collect()
+    }
+
     /// The sort of the argument at `position` if there are `count` of them.
     ///
     /// # Panics
     /// If the operator takes no argument at that position.
     pub fn parameter(&self, position: usize, count: usize) -> Sort {
-        use super::Associativity::{Chainable, LeftAssoc, Pairwise, RightAssoc};
-        match self.op.signature().associativity {
-            None => self.parameters[position],
-            Some(LeftAssoc) => self.parameters[position.min(1)],
-            Some(RightAssoc) => self.parameters[usize::from(position + 1 == count)],
-            Some(Chainable | Pairwise) => self.parameters[0],
-        }
+        self.parameters[self.op.signature().parameter_place(position, count)]
     }
 
     /// The sort of the arguments that may be put before the last one, any number of them; `None` if

@@ -159,6 +159,15 @@ impl SortPattern {
         }
     }
 
+    /// The name of the sorts that fit it; `None` if any sort does.
+    pub(crate) fn name(&self) -> Option<Symbol> {
+        match self {
+            SortPattern::Sort(sort) => Some(sort.expression().name),
+            SortPattern::Application { name, .. } => Some(*name),
+            SortPattern::Variable(_) => None,
+        }
+    }
+
     /// The sort, if the pattern has no variables.
     pub fn ground(&self) -> Option<Sort> {
         match self {

@@ -97,15 +97,10 @@ fn split_pattern(pattern: &str) -> impl Iterator<Item = &str> {
 mod tests {
     use super::*;
 
-    fn quantified(terms: &mut Terms, head: Head, name: &str, body: TermId) -> TermId {
-        let binders = [(Symbol::new(name), Sort::INT)];
-        terms.intern(Parts {
-            head,
-            sort: Sort::BOOL,
-            arguments: &[body],
-            words: &[],
-            binders: &binders,
-        })
+    /// A binder of one integer variable.
+    fn bind(terms: &mut Terms, head: Head, name: Symbol, arguments: &[TermId]) -> TermId {
+        let sort = if head == Head::Let { Sort::INT } else { Sort::BOOL };
+        terms.intern(Parts { binders: &[(name, Sort::INT)], ..Parts::plain(head, sort, arguments) })
     }
 
     #[test]
@@ -113,9 +108,9 @@ mod tests {
         let mut terms = Terms::new();
         let x = terms.bound(Symbol::new("x"), Sort::INT);
         assert!(!terms.is_closed(x));
-        let other = quantified(&mut terms, Head::Forall, "y", x);
+        let other = bind(&mut terms, Head::Forall, Symbol::new("y"), &[x]);
         assert!(!terms.is_closed(other));
-        let own = quantified(&mut terms, Head::Exists, "x", x);
+        let own = bind(&mut terms, Head::Exists, Symbol::new("x"), &[x]);
         assert!(terms.is_closed(own));
     }
 
@@ -123,14 +118,7 @@ mod tests {
     fn the_values_of_a_let_are_outside_its_scope() {
         let mut terms = Terms::new();
         let x = terms.bound(Symbol::new("x"), Sort::INT);
-        let binders = [(Symbol::new("x"), Sort::INT)];
-        let shadowing = terms.intern(Parts {
-            head: Head::Let,
-            sort: Sort::INT,
-            arguments: &[x, x],
-            words: &[],
-            binders: &binders,
-        });
+        let shadowing = bind(&mut terms, Head::Let, Symbol::new("x"), &[x, x]);
         assert_eq!(terms.free_variables(shadowing), vec![(Symbol::new("x"), Sort::INT)]);
     }
 
@@ -143,15 +131,7 @@ mod tests {
         for pair in symbols.windows(2).rev() {
             // (let ((b a)) body): twice the same argument would be exponential without sets.
             let value = terms.bound(pair[0], Sort::INT);
-            let binders = [(pair[1], Sort::INT)];
-            let arguments = [value, body];
-            body = terms.intern(Parts {
-                head: Head::Let,
-                sort: Sort::INT,
-                arguments: &arguments,
-                words: &[],
-                binders: &binders,
-            });
+            body = bind(&mut terms, Head::Let, pair[1], &[value, body]);
         }
         assert_eq!(terms.free_variables(body), vec![(symbols[0], Sort::INT)]);
     }
