@@ -118,18 +118,26 @@ pub(super) fn equal(left: &Value, right: &Value, work: &Work) -> Result<bool, Op
         (Value::Sequence(left), Value::Sequence(right))
             if left.items.len() == right.items.len() =>
         {
-            let mut open = None;
-            for (left, right) in left.items.iter().zip(&right.items) {
-                match equal(left, right, work) {
-                    Ok(true) => {}
-                    Ok(false) => return Ok(false),
-                    Err(why) => open = Some(why),
-                }
-            }
-            open.map_or(Ok(true), Err)
+            pairs_equal(left.items.iter().zip(&right.items), work)
         }
         _ => Ok(false),
     }
+}
+
+/// Whether the values of each pair are equal. A pair that differs decides, though others are open.
+fn pairs_equal<'v>(
+    pairs: impl Iterator<Item = (&'v Value, &'v Value)>,
+    work: &Work,
+) -> Result<bool, Open> {
+    let mut open = None;
+    for (left, right) in pairs {
+        match equal(left, right, work) {
+            Ok(true) => {}
+            Ok(false) => return Ok(false),
+            Err(why) => open = Some(why),
+        }
+    }
+    open.map_or(Ok(true), Err)
 }
 
 /// Defines the method of [`Call`] that gives an argument as this variant of [`Value`].

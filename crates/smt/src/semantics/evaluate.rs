@@ -13,8 +13,6 @@ pub(super) mod symbols;
 mod tabulate;
 pub(super) mod verbatim;
 
-use std::fmt;
-
 use super::interpretation::Interpretation;
 use super::value::Value;
 use super::work::Work;
@@ -27,31 +25,24 @@ use step::Task;
 use symbols::Symbols;
 
 /// Why a term has no value here.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, thiserror::Error)]
 pub enum Open {
     /// The standard leaves the value free, and the interpretation does not say what it is: a
     /// division by zero.
+    #[error("the standard leaves the value free")]
     Free,
     /// The interpretation says nothing of this symbol.
+    #[error("the model gives no value for {0}")]
     Silent(Symbol),
     /// An operator without semantics here.
+    #[error("unsupported operator {0}")]
     Unsupported(Symbol),
     /// A quantifier over a domain that is too large, and nothing that was tried decides it.
+    #[error("a quantifier that no tried value decides")]
     Quantifier,
     /// A bound on work or size was met: which one.
+    #[error("gave up: {0}")]
     GaveUp(&'static str),
-}
-
-impl fmt::Display for Open {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Open::Free => f.write_str("the standard leaves the value free"),
-            Open::Silent(symbol) => write!(f, "the model gives no value for {symbol}"),
-            Open::Unsupported(operator) => write!(f, "unsupported operator {operator}"),
-            Open::Quantifier => f.write_str("a quantifier that no tried value decides"),
-            Open::GaveUp(what) => write!(f, "gave up: {what}"),
-        }
-    }
 }
 
 /// A term's value, or why it has none.
@@ -172,7 +163,7 @@ impl<'a> Evaluator<'a> {
     /// The values of all closed terms of the script's arena, by number; none of terms that are
     /// open.
     pub fn values(&mut self) -> Vec<Option<Outcome>> {
-        let terms = (0..self.script.len() as u32).map(TermId);
+        let terms = self.script.ids();
         terms.map(|term| self.script.is_closed(term).then(|| self.value(term))).collect()
     }
 

@@ -1,4 +1,4 @@
-//! Models: what a solver prints for `(get-model)` or `(get-value …)`, as an [`Interpretation`].
+//! Models: what a solver prints for `(get-model)` or `(get-value …)`, as an interpretation.
 //!
 //! The printed text becomes a script that our parser reads: the sorts and declarations of the
 //! original script, then the model's definitions, each of which may mention the others. Z3 (old and
@@ -12,25 +12,10 @@ mod text;
 mod writer;
 
 use crate::smtlib::dialect::Dialect;
-use crate::smtlib::parser::{ParseError, detect};
-use crate::smtlib::script::Script;
+use crate::smtlib::parser::detect;
 
-use super::interpretation::Interpretation;
+pub use reader::read;
 pub use writer::write;
-
-/// Reads a model of `script`. `source` is what errors call the text, and `dialect` is that of its
-/// string literals.
-///
-/// # Errors
-/// What is no model, with line and column.
-pub fn read(
-    text: &str,
-    source: &str,
-    script: &Script,
-    dialect: Dialect,
-) -> Result<Interpretation, ParseError> {
-    reader::read(text, source, script, dialect)
-}
 
 /// The dialect that a model's string literals are probably written in: the escapes of SMT-LIB 2.6
 /// show themselves; otherwise the solver most likely has the dialect of the script that it was

@@ -8,10 +8,10 @@
 //! (`regex/language.rs`). The number of derivatives can be astronomic, so every question has a
 //! [`Budget`]. Nothing here recurses: an expression may be nested as deep as memory goes.
 
-use std::hash::{Hash, Hasher};
+use std::hash::BuildHasher;
 
 use hashbrown::HashTable;
-use rustc_hash::{FxHashMap, FxHasher};
+use rustc_hash::{FxBuildHasher, FxHashMap};
 
 pub use self::budget::{Budget, DEFAULT_STEPS, GaveUp};
 use self::class::Class;
@@ -47,7 +47,7 @@ impl Regex {
 }
 
 /// A stretch of [`Regexes::operands`].
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct List {
     start: u32,
     end: u32,
@@ -60,7 +60,7 @@ impl List {
 }
 
 /// What a handle stands for. What each variant promises is what its constructor sees to.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Node {
     None,
     Epsilon,
@@ -160,7 +160,7 @@ impl Regexes {
     /// # Panics
     /// If the pool would hold 2^32 nodes, which no machine's memory does.
     fn intern(&mut self, node: Node) -> Regex {
-        let hash = self.hash(node);
+        let hash = hash_of(node, &self.operands);
         if let Some(&index) =
             self.table.find(hash, |&index| self.equal(self.nodes[index as usize].0, node))
         {
@@ -187,28 +187,14 @@ impl Regexes {
         List { start: place(start), end: place(self.operands.len()) }
     }
 
-    fn hash(&self, node: Node) -> u64 {
-        hash_of(node, &self.operands)
-    }
-
+    /// Lists are compared by their operands, wherever those are stored.
     fn equal(&self, left: Node, right: Node) -> bool {
         match (left, right) {
-            (Node::None, Node::None) | (Node::Epsilon, Node::Epsilon) => true,
-            (Node::Class(left), Node::Class(right)) => left == right,
-            (Node::Concat(left, left_rest), Node::Concat(right, right_rest)) => {
-                left == right && left_rest == right_rest
-            }
             (Node::Union(left), Node::Union(right))
             | (Node::Intersection(left), Node::Intersection(right)) => {
                 self.list(left) == self.list(right)
             }
-            (Node::Complement(left), Node::Complement(right))
-            | (Node::Star(left), Node::Star(right)) => left == right,
-            (
-                Node::Loop { body, low, high },
-                Node::Loop { body: other, low: other_low, high: other_high },
-            ) => (body, low, high) == (other, other_low, other_high),
-            _ => false,
+            _ => left == right,
         }
     }
 
@@ -278,17 +264,12 @@ impl Regexes {
 }
 
 fn hash_of(node: Node, operands: &[Regex]) -> u64 {
-    let mut hasher = FxHasher::default();
-    std::mem::discriminant(&node).hash(&mut hasher);
     match node {
-        Node::None | Node::Epsilon => {}
-        Node::Class(number) => number.hash(&mut hasher),
-        Node::Concat(first, second) => (first, second).hash(&mut hasher),
-        Node::Union(list) | Node::Intersection(list) => operands[list.range()].hash(&mut hasher),
-        Node::Complement(inner) | Node::Star(inner) => inner.hash(&mut hasher),
-        Node::Loop { body, low, high } => (body, low, high).hash(&mut hasher),
+        Node::Union(list) | Node::Intersection(list) => {
+            FxBuildHasher.hash_one((std::mem::discriminant(&node), &operands[list.range()]))
+        }
+        _ => FxBuildHasher.hash_one(node),
     }
-    hasher.finish()
 }
 
 #[cfg(test)]

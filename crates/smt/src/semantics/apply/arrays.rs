@@ -29,16 +29,9 @@ fn indexed<'a>(call: &Call<'a>) -> Result<&'a Array, Open> {
 /// Whether two arrays that are different values are equal functions nevertheless.
 pub(super) fn equal(left: &Array, right: &Array, work: &Work) -> Result<bool, Open> {
     let indices: BTreeSet<&Value> = left.entries().keys().chain(right.entries().keys()).collect();
-    let mut open = None;
-    for index in indices {
-        match super::equal(left.select(index), right.select(index), work) {
-            Ok(true) => {}
-            Ok(false) => return Ok(false),
-            Err(why) => open = Some(why),
-        }
-    }
-    if let Some(why) = open {
-        return Err(why);
+    let elements = indices.into_iter().map(|index| (left.select(index), right.select(index)));
+    if !super::pairs_equal(elements, work)? {
+        return Ok(false);
     }
     // They agree at all entries, so that they differ where neither has one: if there is such an
     // index.

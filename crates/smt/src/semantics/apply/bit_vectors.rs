@@ -2,7 +2,8 @@
 //! definitions in SMT-LIB 2.6, in which division by zero has a value.
 
 use num_bigint::{BigInt, BigUint};
-use num_traits::{One, ToPrimitive, Zero};
+use num_integer::Integer;
+use num_traits::{One, Signed, ToPrimitive, Zero};
 
 use super::super::evaluate::{Open, Outcome};
 use super::super::value::{BitVector, Value};
@@ -141,25 +142,11 @@ fn arithmetic(name: &str) -> Option<Apply> {
         "bvmul" => |call| same_width(call, |left, right| left.unsigned() * right.unsigned()),
         "bvudiv" => |call| same_width(call, unsigned_quotient),
         "bvurem" => |call| same_width(call, unsigned_remainder),
-        "bvsdiv" => |call| {
-            same_width(call, |left, right| {
-                let quotient = BitVector::new(
-                    left.width(),
-                    unsigned_quotient(&absolute(left), &absolute(right)),
-                );
-                signed(left.is_negative() != right.is_negative(), &quotient)
-            })
-        },
-        "bvsrem" => |call| {
-            same_width(call, |left, right| {
-                let remainder = BitVector::new(
-                    left.width(),
-                    unsigned_remainder(&absolute(left), &absolute(right)),
-                );
-                signed(left.is_negative(), &remainder)
-            })
-        },
-        "bvsmod" => |call| same_width(call, signed_modulus),
+        "bvsdiv" => |call| signed(call, signed_quotient),
+        "bvsrem" => |call| signed(call, |left, right| signed_remainder(left, right, |a, b| a % b)),
+        "bvsmod" => {
+            |call| signed(call, |left, right| signed_remainder(left, right, Integer::mod_floor))
+        }
         _ => return None,
     })
 }
@@ -179,27 +166,12 @@ fn unsigned_remainder(left: &BitVector, right: &BitVector) -> BigUint {
     }
 }
 
-fn absolute(bits: &BitVector) -> BitVector {
-    if bits.is_negative() { bits.negated() } else { bits.clone() }
+fn signed_quotient(left: &BigInt, right: &BigInt) -> BigInt {
+    left.checked_div(right).unwrap_or_else(|| BigInt::from(if left.is_negative() { 1 } else { -1 }))
 }
 
-fn signed(negative: bool, bits: &BitVector) -> BigUint {
-    if negative { bits.negated().unsigned().clone() } else { bits.unsigned().clone() }
-}
-
-/// The remainder of the divisor's sign.
-fn signed_modulus(left: &BitVector, right: &BitVector) -> BigUint {
-    let remainder =
-        BitVector::new(left.width(), unsigned_remainder(&absolute(left), &absolute(right)));
-    if remainder.unsigned().is_zero() {
-        return BigUint::zero();
-    }
-    match (left.is_negative(), right.is_negative()) {
-        (false, false) => remainder.unsigned().clone(),
-        (true, false) => remainder.negated().unsigned() + right.unsigned(),
-        (false, true) => remainder.unsigned() + right.unsigned(),
-        (true, true) => remainder.negated().unsigned().clone(),
-    }
+fn signed_remainder(left: &BigInt, right: &BigInt, of: fn(&BigInt, &BigInt) -> BigInt) -> BigInt {
+    if right.is_zero() { left.clone() } else { of(left, right) }
 }
 
 fn comparison(name: &str) -> Option<Apply> {
@@ -240,12 +212,20 @@ fn fold(
 }
 
 /// The same over arguments of one width, which the result has too.
-fn same_width(call: &Call<'_>, operation: fn(&BitVector, &BitVector) -> BigUint) -> Outcome {
+fn same_width(call: &Call<'_>, operation: impl Fn(&BitVector, &BitVector) -> BigUint) -> Outcome {
     fold(call, |left, right| {
         if right.width() != left.width() {
             return Err(call.unsupported());
         }
         Ok(BitVector::new(left.width(), operation(left, right)))
+    })
+}
+
+/// The same over their numbers in two's complement.
+fn signed(call: &Call<'_>, operation: fn(&BigInt, &BigInt) -> BigInt) -> Outcome {
+    same_width(call, |left, right| {
+        let result = operation(&left.signed(), &right.signed());
+        BitVector::from_integer(left.width(), &result).unsigned().clone()
     })
 }
 

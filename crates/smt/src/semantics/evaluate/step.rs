@@ -390,7 +390,7 @@ impl Evaluator<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::under;
+    use super::super::tests::{evaluate_assertions, under};
     use super::*;
     use crate::semantics::interpretation::Interpretation;
     use crate::smtlib::script::Script;
@@ -419,9 +419,7 @@ mod tests {
         let mut interpretation = Interpretation::new();
         interpretation.set(x, Value::string("a"));
         interpretation.set_at(f, vec![Value::int(1)], Value::string("a"));
-        let mut evaluator = Evaluator::new(&script, &interpretation);
-        let outcomes: Vec<Outcome> =
-            script.assertions().map(|term| evaluator.value(term)).collect();
+        let outcomes = evaluate_assertions(&script, &interpretation);
         assert_eq!(outcomes, [Err(Open::Silent(f)), Err(Open::Silent(x))]);
         assert_eq!(under(text, "(define-fun f ((i Int) (j Int)) Int 1)"), Err(Open::Silent(f)));
     }

@@ -31,22 +31,19 @@ impl<'a> Symbols<'a> {
     pub(in crate::semantics) fn of(script: &'a Script) -> Self {
         let mut symbols = Symbols::default();
         for command in &script.commands {
-            match command {
-                Command::Declare(declaration) => {
-                    let only =
-                        symbols.declared.entry(declaration.name).or_insert(Some(declaration));
-                    only.take_if(|earlier| *earlier != declaration);
+            if let Command::Declare(declaration) = command {
+                let only = symbols.declared.entry(declaration.name).or_insert(Some(declaration));
+                only.take_if(|earlier| *earlier != declaration);
+            }
+
+            for definition in command.definitions() {
+                let known = symbols.definitions.entry(definition.name).or_default();
+                if !known.contains(&definition) {
+                    known.push(definition);
                 }
-                Command::Define(definition) => symbols.define(definition),
-                Command::DefineRecursive(list) => {
-                    for definition in list {
-                        symbols.define(definition);
-                    }
-                }
-                _ => {}
             }
         }
-        for term in (0..script.terms.len()).map(|number| TermId(number as u32)) {
+        for term in script.terms.ids() {
             let Head::Annotation(attributes) = script.terms.head(term) else { continue };
             let Some(name) = name_in(attributes.as_str()) else { continue };
             let value = script
@@ -61,13 +58,6 @@ impl<'a> Symbols<'a> {
             }
         }
         symbols
-    }
-
-    fn define(&mut self, definition: &'a Definition) {
-        let known = self.definitions.entry(definition.name).or_default();
-        if !known.contains(&definition) {
-            known.push(definition);
-        }
     }
 
     /// The definition of a symbol with parameters of these sorts.

@@ -7,6 +7,14 @@ const DECLARATIONS: &str = "(declare-fun x () Int)(declare-fun y () Int)(declare
                             (declare-fun p () Bool)(declare-fun f (Int) Int)\
                             (declare-fun a () (Array Int Int))";
 
+pub(super) fn evaluate_assertions(
+    script: &Script,
+    interpretation: &Interpretation,
+) -> Vec<Outcome> {
+    let mut evaluator = Evaluator::new(script, interpretation);
+    script.assertions().map(|term| evaluator.value(term)).collect()
+}
+
 /// The values of the assertions of a script in which x is 7, y is -2 and `(f 7)` is 8.
 fn outcomes(text: &str) -> Vec<Outcome> {
     let script = Script::read(&format!("{DECLARATIONS}{text}"));
@@ -14,8 +22,7 @@ fn outcomes(text: &str) -> Vec<Outcome> {
     interpretation.set(Symbol::new("x"), Value::int(7));
     interpretation.set(Symbol::new("y"), Value::int(-2));
     interpretation.set_at(Symbol::new("f"), vec![Value::int(7)], Value::int(8));
-    let mut evaluator = Evaluator::new(&script, &interpretation);
-    script.assertions().map(|term| evaluator.value(term)).collect()
+    evaluate_assertions(&script, &interpretation)
 }
 
 fn outcome(term: &str) -> Outcome {
@@ -147,8 +154,7 @@ fn division_by_zero_is_free_unless_the_interpretation_says_what_it_is() {
     let mut interpretation = Interpretation::new();
     let entries = [(vec![Value::int(5), Value::int(0)], Value::int(3))].into();
     interpretation.set_free(Partial::Div, Function::Table { entries, default: None });
-    let mut evaluator = Evaluator::new(&script, &interpretation);
-    let values: Vec<Outcome> = script.assertions().map(|term| evaluator.value(term)).collect();
+    let values = evaluate_assertions(&script, &interpretation);
     assert_eq!(values, [Ok(Value::Bool(true)), Err(Open::Free)]);
 }
 
@@ -306,9 +312,7 @@ fn an_overloaded_name_has_no_value_and_a_named_term_keeps_its_own() {
     interpretation.set(Symbol::new("x"), Value::int(-1));
     interpretation.set(Symbol::new("n"), Value::Bool(true));
     interpretation.set_at(Symbol::new("f"), vec![Value::int(3)], Value::int(7));
-    let mut evaluator = Evaluator::new(&script, &interpretation);
-    let outcomes: Vec<Outcome> =
-        script.assertions().map(|assertion| evaluator.value(assertion)).collect();
+    let outcomes = evaluate_assertions(&script, &interpretation);
     let silent = Err(Open::Silent(Symbol::new("f")));
     assert_eq!(outcomes, [silent, Ok(Value::Bool(true)), Ok(Value::Bool(false))]);
 }
@@ -327,8 +331,7 @@ pub(super) fn under(script: &str, definitions: &str) -> Outcome {
     let interpretation =
         crate::semantics::model::read(&format!("({definitions})"), "model", &script, dialect)
             .unwrap();
-    let root = script.assertions().next().unwrap();
-    Evaluator::new(&script, &interpretation).value(root)
+    evaluate_assertions(&script, &interpretation).swap_remove(0)
 }
 
 #[test]

@@ -32,14 +32,12 @@ pub(super) fn interpretation(
             Command::Declare(declared) if declared.parameters.is_empty() => {
                 found.add_element(declared.sort, declared.name);
             }
-            Command::Define(definition) => define(&mut found, definition, &symbols),
-            Command::DefineRecursive(list) => {
-                for definition in list {
-                    define(&mut found, definition, &symbols);
+            Command::GetValue(pair) => values.extend(<[TermId; 2]>::try_from(pair)),
+            _ => {
+                for definition in command.definitions() {
+                    define(&mut found, definition.clone(), &symbols);
                 }
             }
-            Command::GetValue(pair) => values.extend(<[TermId; 2]>::try_from(pair)),
-            _ => {}
         }
     }
     evaluate_constants(&mut found, script);
@@ -171,6 +169,7 @@ fn converted(value: Value, sort: Sort) -> Value {
 #[cfg(test)]
 mod tests {
     use super::super::read;
+    use super::super::tests::held;
     use super::*;
     use crate::smtlib::dialect::Dialect;
 
@@ -194,13 +193,7 @@ mod tests {
         let model = "((define-fun c () Real 2.0)(define-fun c () Int 1)\
                      (define-fun f ((i Int)) Bool (= i 3))(define-fun f ((i Int)) Int 3)\
                      (define-fun f ((r Real)) Int 7))";
-        let script = Script::read(text);
-        let found = read(model, "model", &script, Dialect::SmtLib26).unwrap();
-
-        let mut evaluator = Evaluator::new(&script, &found);
-        for assertion in script.assertions() {
-            assert_eq!(evaluator.value(assertion), Ok(Value::Bool(true)));
-        }
+        assert_eq!(held(text, model), vec![Ok(Value::Bool(true)); 4]);
     }
 
     #[test]
@@ -212,9 +205,6 @@ mod tests {
         let script = Script::read(text);
         let found = read(model, "model", &script, Dialect::SmtLib26).unwrap();
         assert!(found.values().is_empty(), "none of them is a constant or an element");
-        let mut evaluator = Evaluator::new(&script, &found);
-        for assertion in script.assertions() {
-            assert_eq!(evaluator.value(assertion), Ok(Value::Bool(true)));
-        }
+        assert_eq!(held(text, model), vec![Ok(Value::Bool(true)); 2]);
     }
 }

@@ -1,11 +1,9 @@
 //! What stands before a model's definitions, so that our parser can read them: sorts and
 //! declarations.
 
-use std::fmt::Write as _;
-
 use rustc_hash::FxHashSet;
 
-use crate::smtlib::printer::write_symbol;
+use crate::smtlib::printer::spell_symbol;
 use crate::smtlib::script::{Command, Definition, Script};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
@@ -46,11 +44,10 @@ pub(super) fn preamble(
                 }
             }
             Command::Declare(it) => commands.push(declaration(it.name, &it.parameters, it.sort)),
-            Command::Define(it) => commands.push(declaration(it.name, &sorts(it), it.sort)),
-            Command::DefineRecursive(list) => {
-                commands.extend(list.iter().map(|it| declaration(it.name, &sorts(it), it.sort)));
+            _ => {
+                let defined = command.definitions().iter();
+                commands.extend(defined.map(|it| declaration(it.name, &sorts(it), it.sort)));
             }
-            _ => {}
         }
     }
     commands.extend(elements.iter().map(|&(name, sort)| declaration(name, &[], sort)));
@@ -60,12 +57,8 @@ pub(super) fn preamble(
 }
 
 fn declaration(name: Symbol, parameters: &[Sort], sort: Sort) -> String {
-    let mut out = String::from("(declare-fun ");
     let parameters: Vec<String> = parameters.iter().map(ToString::to_string).collect();
-    // Writing to a string cannot fail.
-    let _ = write_symbol(&mut out, name.as_str());
-    let _ = write!(out, " ({}) {sort})", parameters.join(" "));
-    out
+    format!("(declare-fun {} ({}) {sort})", spell_symbol(name.as_str()), parameters.join(" "))
 }
 
 fn sorts(definition: &Definition) -> Vec<Sort> {

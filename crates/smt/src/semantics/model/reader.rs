@@ -9,7 +9,7 @@ use super::collect::interpretation;
 use super::preamble::{elements, preamble};
 use super::text::Rewritten;
 use crate::smtlib::dialect::Dialect;
-use crate::smtlib::lexer::{Lexer, Token, TokenKind, line_and_column};
+use crate::smtlib::lexer::{Lexer, LexicalError, Token, TokenKind, line_and_column};
 use crate::smtlib::parser::{ParseError, ParseOptions, parse_lenient};
 use crate::smtlib::script::Script;
 
@@ -28,14 +28,12 @@ const COMMANDS: [&str; 9] = [
 
 const ALGEBRAIC_NUMBER: &str = "(_ real_algebraic_number <";
 
-/// What is wrong, and at which offset of the model's text.
-struct Fault {
-    offset: usize,
-    found: String,
-    expected: &'static str,
-}
-
-pub(super) fn read(
+/// Reads a model of `script`. `source` is what errors call the text, and `dialect` is that of its
+/// string literals.
+///
+/// # Errors
+/// What is no model, with line and column.
+pub fn read(
     text: &str,
     source: &str,
     script: &Script,
@@ -54,7 +52,7 @@ pub(super) fn read(
         prototypes: Vec::new(),
         elements: FxHashSet::default(),
     };
-    reader.all().map_err(|fault| located(fault.offset, fault.found, fault.expected.to_owned()))?;
+    reader.all().map_err(|fault| located(fault.start, fault.found, fault.expected.to_owned()))?;
     let elements = elements(&reader.elements, script);
     let (preamble, commands) = preamble(script, &elements, &reader.prototypes);
     let whole = format!("{preamble}{}", reader.out.text());
@@ -99,16 +97,12 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    fn token(&mut self) -> Result<Token, Fault> {
-        self.lexer.next_token().map_err(|error| Fault {
-            offset: error.start,
-            found: error.found,
-            expected: error.expected,
-        })
+    fn token(&mut self) -> Result<Token, LexicalError> {
+        self.lexer.next_token().map_err(|error| *error)
     }
 
     /// The next token, which is read again.
-    fn peek(&mut self) -> Result<Token, Fault> {
+    fn peek(&mut self) -> Result<Token, LexicalError> {
         let position = self.lexer.position();
         let token = self.token()?;
         self.lexer.seek(position);
@@ -119,17 +113,17 @@ impl<'a> Reader<'a> {
         &self.text[token.start as usize..token.end as usize]
     }
 
-    fn fault(&self, token: Token, expected: &'static str) -> Fault {
+    fn fault(&self, token: Token, expected: &'static str) -> LexicalError {
         let found = match token.kind {
             TokenKind::Symbol | TokenKind::Keyword => {
                 format!("the {} {}", token.kind.description(), self.text(token))
             }
             kind => kind.description().to_owned(),
         };
-        Fault { offset: token.start as usize, found, expected }
+        LexicalError { start: token.start as usize, found, expected }
     }
 
-    fn all(&mut self) -> Result<(), Fault> {
+    fn all(&mut self) -> Result<(), LexicalError> {
         let mut open = false;
         loop {
             let token = self.token()?;
@@ -184,13 +178,13 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a token of this kind.
-    fn expect(&mut self, kind: TokenKind, expected: &'static str) -> Result<Token, Fault> {
+    fn expect(&mut self, kind: TokenKind, expected: &'static str) -> Result<Token, LexicalError> {
         let token = self.token()?;
         if token.kind == kind { Ok(token) } else { Err(self.fault(token, expected)) }
     }
 
     /// Whether the list that was opened is one of commands, not of terms and values.
-    fn is_model(&mut self) -> Result<bool, Fault> {
+    fn is_model(&mut self) -> Result<bool, LexicalError> {
         let position = self.lexer.position();
         let first = self.token()?;
         let second = if first.kind == TokenKind::LeftParenthesis { self.token()? } else { first };
@@ -202,7 +196,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Everything up to the ')' of the list whose '(' was read, unchanged but for `lambda`.
-    fn skip_list(&mut self) -> Result<(), Fault> {
+    fn skip_list(&mut self) -> Result<(), LexicalError> {
         let mut depth = 1_usize;
         let mut previous = TokenKind::LeftParenthesis;
         while depth > 0 {
@@ -238,7 +232,7 @@ impl<'a> Reader<'a> {
     }
 
     /// A command, of which `open` is the '('.
-    fn command(&mut self, open: Token) -> Result<(), Fault> {
+    fn command(&mut self, open: Token) -> Result<(), LexicalError> {
         self.out.keep_to(open.start as usize);
         let after_open = self.lexer.position();
         let head = self.token()?;
@@ -252,7 +246,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Declares what is defined: `f ((x S)…) S`, or `f S`.
-    fn prototype(&mut self, constant: bool) -> Result<(), Fault> {
+    fn prototype(&mut self, constant: bool) -> Result<(), LexicalError> {
         let name = self.token()?;
         if !matches!(name.kind, TokenKind::Symbol | TokenKind::QuotedSymbol) {
             return Err(self.fault(name, "the name that is defined"));
@@ -279,7 +273,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The text of the next atom or list.
-    fn expression(&mut self) -> Result<&'a str, Fault> {
+    fn expression(&mut self) -> Result<&'a str, LexicalError> {
         let first = self.token()?;
         let mut depth = usize::from(first.kind == TokenKind::LeftParenthesis);
         let mut end = first.end;
@@ -300,7 +294,7 @@ impl<'a> Reader<'a> {
     }
 
     /// `((term value)…)`, of which `open` is the '(': each pair as a command.
-    fn values(&mut self, open: Token) -> Result<(), Fault> {
+    fn values(&mut self, open: Token) -> Result<(), LexicalError> {
         self.out.blank_to(open.end as usize);
         loop {
             let token = self.token()?;

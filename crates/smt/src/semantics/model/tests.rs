@@ -2,7 +2,9 @@
 
 use super::*;
 use crate::semantics::evaluate::{Evaluator, Open, Outcome};
+use crate::semantics::interpretation::Interpretation;
 use crate::semantics::value::Value;
+use crate::smtlib::script::Script;
 use crate::smtlib::symbol::Symbol;
 
 const SCRIPT: &str = r#"
@@ -311,7 +313,7 @@ fn what_is_written_has_all_that_functions_need_and_no_more() {
 }
 
 /// The values of a script's assertions under a model of it.
-fn held(script: &str, model: &str) -> Vec<Outcome> {
+pub(super) fn held(script: &str, model: &str) -> Vec<Outcome> {
     values(script, model, Dialect::SmtLib26)
 }
 
@@ -349,10 +351,10 @@ fn a_regular_language_that_get_value_gives_is_that_language() {
 
 #[test]
 fn evaluators_of_two_scripts_share_the_languages_of_one_interpretation() {
-    let parsed = |text: &str| Script::read(text);
     let declaration = "(declare-const r RegLan)";
-    let script =
-        parsed(&format!(r#"{declaration}(assert (str.in_re "x" r))(assert (str.in_re "y" r))"#));
+    let script = Script::read(&format!(
+        r#"{declaration}(assert (str.in_re "x" r))(assert (str.in_re "y" r))"#
+    ));
     let model = r#"((define-fun r () RegLan (re.+ (re.range "x" "x"))))"#;
     let interpretation = read(model, "model", &script, Dialect::SmtLib26).unwrap();
     // This one meets sixteen other languages before it is asked about the model's.
@@ -360,7 +362,7 @@ fn evaluators_of_two_scripts_share_the_languages_of_one_interpretation() {
         .map(|letter| format!("(assert (str.in_re \"b\" (str.to_re \"{letter}\")))"))
         .collect();
     let crowd = crowd.concat();
-    let crowded = parsed(&format!(
+    let crowded = Script::read(&format!(
         r#"{declaration}{crowd}(assert (str.in_re "xx" r))(assert (str.in_re "b" r))"#
     ));
     let (mut one, mut other) =
@@ -372,7 +374,7 @@ fn evaluators_of_two_scripts_share_the_languages_of_one_interpretation() {
     assert_eq!(answers(&mut one, &script), [true, false]);
     // What one evaluator makes of a term is a value like any other.
     let mut copied = Interpretation::new();
-    let term = parsed(r#"(assert (str.in_re "x" (re.comp (str.to_re "x"))))"#);
+    let term = Script::read(r#"(assert (str.in_re "x" (re.comp (str.to_re "x"))))"#);
     let language = term.terms.arguments(term.assertions().next().unwrap())[1];
     copied.set(Symbol::new("r"), Evaluator::new(&term, &interpretation).value(language).unwrap());
     assert_eq!(answers(&mut Evaluator::new(&script, &copied), &script), [false, true]);

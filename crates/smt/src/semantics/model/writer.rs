@@ -7,7 +7,7 @@ use super::super::evaluate::verbatim::array_function;
 use super::super::interpretation::{Function, Interpretation, LAMBDA, Partial};
 use super::super::value::Value;
 use crate::smtlib::dialect::Dialect;
-use crate::smtlib::printer::{print_term, write_symbol};
+use crate::smtlib::printer::{print_term, spell_symbol};
 use crate::smtlib::script::Declaration;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
@@ -109,7 +109,8 @@ impl Writer<'_> {
             }
         }
         for (name, sort) in elements {
-            let _ = writeln!(self.text, "  (declare-fun {} () {sort})", written(name.as_str()));
+            let _ =
+                writeln!(self.text, "  (declare-fun {} () {sort})", spell_symbol(name.as_str()));
         }
     }
 
@@ -122,7 +123,7 @@ impl Writer<'_> {
                 let _ = writeln!(
                     self.text,
                     "  (define-fun {} () {sort} {value})",
-                    written(name.as_str())
+                    spell_symbol(name.as_str())
                 );
             }
             (None, Some(Function::Body { parameters, body })) => {
@@ -144,9 +145,9 @@ impl Writer<'_> {
         let printed = printed.replace(&format!("(exists (({LAMBDA} Bool) ("), "(lambda ((");
         let list: Vec<String> = parameters
             .iter()
-            .map(|(name, sort)| format!("({} {sort})", written(name.as_str())))
+            .map(|(name, sort)| format!("({} {sort})", spell_symbol(name.as_str())))
             .collect();
-        let (name, sort) = (written(name), terms.sort(body));
+        let (name, sort) = (spell_symbol(name), terms.sort(body));
         let _ = writeln!(self.text, "  (define-fun {name} ({}) {sort} {printed})", list.join(" "));
     }
 
@@ -170,7 +171,7 @@ impl Writer<'_> {
                 if same.len() == 1 { same.concat() } else { format!("(and {})", same.join(" ")) };
             format!("(ite {same} {value} {rest})")
         });
-        let (name, sort) = (written(name), default.sort());
+        let (name, sort) = (spell_symbol(name), default.sort());
         let _ = writeln!(self.text, "  (define-fun {name} ({}) {sort} {body})", list.join(" "));
     }
 }
@@ -189,13 +190,6 @@ fn elements_of(value: &Value, elements: &mut BTreeSet<(Symbol, Sort)>) {
         }
         _ => {}
     }
-}
-
-fn written(name: &str) -> String {
-    let mut text = String::new();
-    // Writing to a string never fails.
-    let _ = write_symbol(&mut text, name);
-    text
 }
 
 #[cfg(test)]

@@ -81,7 +81,7 @@ impl Languages {
 
 /// The handle of a form over operands that have theirs. One that lacks an operand is the empty
 /// language: nobody makes such an expression.
-fn made(pool: &mut Regexes, form: &Form, operands: &[Regex]) -> Regex {
+pub(super) fn made(pool: &mut Regexes, form: &Form, operands: &[Regex]) -> Regex {
     let first = operands.first().copied().unwrap_or(Regex::NONE);
     match form {
         Form::None => Regex::NONE,

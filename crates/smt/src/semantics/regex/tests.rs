@@ -31,21 +31,13 @@ impl Bench {
     }
 
     fn replace(&mut self, text: &str, regex: Regex, by: &str) -> String {
-        shown(
-            &self
-                .pool
-                .replace(&word(text), regex, &word(by), &mut Budget::default())
-                .expect("a small question"),
-        )
+        let replaced = self.pool.replace(&word(text), regex, &word(by), &mut Budget::default());
+        shown(&replaced.expect("a small question"))
     }
 
     fn replace_all(&mut self, text: &str, regex: Regex, by: &str) -> String {
-        shown(
-            &self
-                .pool
-                .replace_all(&word(text), regex, &word(by), &mut Budget::default())
-                .expect("a small question"),
-        )
+        let replaced = self.pool.replace_all(&word(text), regex, &word(by), &mut Budget::default());
+        shown(&replaced.expect("a small question"))
     }
 
     fn index_of(&mut self, text: &str, regex: Regex, start: i64) -> BigInt {
@@ -169,13 +161,9 @@ fn an_index_is_that_of_a_match_from_the_start_on() {
 #[test]
 fn a_replacement_that_would_be_too_long_is_refused() {
     let mut bench = Bench::default();
-    let by = vec![0x61; sequence_limit()];
+    let by = vec![0x61; crate::semantics::sequence::MAX_LENGTH];
     let refused = bench.pool.replace_all(&word("ab"), Regex::ALLCHAR, &by, &mut Budget::default());
     assert!(matches!(refused, Err(ReplaceError::TooLong(_))), "{refused:?}");
-}
-
-fn sequence_limit() -> usize {
-    crate::semantics::sequence::MAX_LENGTH
 }
 
 #[test]

@@ -2,132 +2,71 @@
 
 use proptest::prelude::*;
 
+use super::super::languages::made;
 use super::*;
 
 /// An expression as terms have it.
 #[derive(Clone, Debug)]
-pub(super) enum Expression {
-    None,
-    All,
-    AllChar,
-    Literal(String),
-    Range(char, char),
-    Concat(Vec<Expression>),
-    Union(Vec<Expression>),
-    Intersection(Vec<Expression>),
-    Difference(Box<Expression>, Box<Expression>),
-    Complement(Box<Expression>),
-    Star(Box<Expression>),
-    Plus(Box<Expression>),
-    Option(Box<Expression>),
-    Power(Box<Expression>, u32),
-    Loop(Box<Expression>, u32, u32),
-}
+pub(super) struct Expression(Form, Vec<Expression>);
 
 pub(super) fn expression() -> impl Strategy<Value = Expression> {
-    let letter = || prop_oneof![Just('a'), Just('b'), Just('c')];
+    let letter = || u32::from('a')..=u32::from('c');
     let leaf = prop_oneof![
-        1 => Just(Expression::None),
-        1 => Just(Expression::All),
-        2 => Just(Expression::AllChar),
-        6 => "[abc]{0,2}".prop_map(Expression::Literal),
-        2 => (letter(), letter()).prop_map(|(low, high)| Expression::Range(low, high)),
+        1 => Just(Form::None),
+        1 => Just(Form::All),
+        2 => Just(Form::AllChar),
+        6 => "[abc]{0,2}".prop_map(|text| Form::Word(word(&text).into())),
+        2 => (letter(), letter()).prop_map(|(low, high)| Form::Range(low, high)),
     ];
-    leaf.prop_recursive(4, 24, 3, |inner| {
-        let boxed = || inner.clone().prop_map(Box::new);
-        let several = || proptest::collection::vec(inner.clone(), 2..=3);
-        prop_oneof![
-            4 => several().prop_map(Expression::Concat),
-            3 => several().prop_map(Expression::Union),
-            2 => several().prop_map(Expression::Intersection),
-            2 => (boxed(), boxed()).prop_map(|(left, right)| Expression::Difference(left, right)),
-            2 => boxed().prop_map(Expression::Complement),
-            2 => boxed().prop_map(Expression::Star),
-            1 => boxed().prop_map(Expression::Plus),
-            1 => boxed().prop_map(Expression::Option),
-            1 => (boxed(), 0_u32..4).prop_map(|(body, count)| Expression::Power(body, count)),
-            2 => (boxed(), 0_u32..4, 0_u32..4).prop_map(
-                |(body, low, high)| Expression::Loop(body, low, high)
-            ),
-        ]
+    leaf.prop_map(|form| Expression(form, Vec::new())).prop_recursive(4, 24, 3, |inner| {
+        let of_several = prop_oneof![
+            4 => Just(Form::Concat),
+            3 => Just(Form::Union),
+            2 => Just(Form::Intersection),
+            2 => Just(Form::Difference),
+        ];
+        let of_one = prop_oneof![
+            2 => Just(Form::Complement),
+            2 => Just(Form::Star),
+            1 => Just(Form::Plus),
+            1 => Just(Form::Optional),
+            1 => (0_u32..4).prop_map(Form::Power),
+            2 => (0_u32..4, 0_u32..4).prop_map(|(low, high)| Form::Loop(low, Some(high))),
+        ];
+        let operands =
+            |count: std::ops::Range<usize>| proptest::collection::vec(inner.clone(), count);
+        prop_oneof![11 => (of_several, operands(2..4)), 9 => (of_one, operands(1..2))]
+            .prop_map(|(form, operands)| Expression(form, operands))
     })
 }
 
 impl Expression {
     /// The expression in a pool.
     pub(super) fn build(&self, pool: &mut Regexes) -> Regex {
-        let mut all = |operands: &[Expression]| {
-            operands.iter().map(|each| each.build(pool)).collect::<Vec<_>>()
-        };
-        match self {
-            Self::None => Regex::NONE,
-            Self::All => Regex::ALL,
-            Self::AllChar => Regex::ALLCHAR,
-            Self::Literal(text) => pool.literal(&word(text)),
-            Self::Range(low, high) => pool.range(&[u32::from(*low)], &[u32::from(*high)]),
-            Self::Concat(operands) => {
-                let operands = all(operands);
-                pool.concat(&operands)
-            }
-            Self::Union(operands) => {
-                let operands = all(operands);
-                pool.union(&operands)
-            }
-            Self::Intersection(operands) => {
-                let operands = all(operands);
-                pool.intersection(&operands)
-            }
-            Self::Difference(left, right) => {
-                let (left, right) = (left.build(pool), right.build(pool));
-                pool.difference(left, right)
-            }
-            Self::Complement(inner) => {
-                let inner = inner.build(pool);
-                pool.complement(inner)
-            }
-            Self::Star(body) => {
-                let body = body.build(pool);
-                pool.star(body)
-            }
-            Self::Plus(body) => {
-                let body = body.build(pool);
-                pool.plus(body)
-            }
-            Self::Option(body) => {
-                let body = body.build(pool);
-                pool.optional(body)
-            }
-            Self::Power(body, count) => {
-                let body = body.build(pool);
-                pool.power(body, *count)
-            }
-            Self::Loop(body, low, high) => {
-                let body = body.build(pool);
-                pool.repeat(body, *low, Some(*high))
-            }
-        }
+        let operands: Vec<Regex> = self.1.iter().map(|each| each.build(pool)).collect();
+        made(pool, &self.0, &operands)
     }
 
     /// Whether a word is in the language, by definition.
     pub(super) fn has(&self, word: &[u32]) -> bool {
-        match self {
-            Self::None => false,
-            Self::All => true,
-            Self::AllChar => word.len() == 1,
-            Self::Literal(text) => word == super::word(text),
-            Self::Range(low, high) => {
-                matches!(word, [one] if (u32::from(*low)..=u32::from(*high)).contains(one))
-            }
-            Self::Concat(operands) => concatenation(operands, word),
-            Self::Union(operands) => operands.iter().any(|operand| operand.has(word)),
-            Self::Intersection(operands) => operands.iter().all(|operand| operand.has(word)),
-            Self::Difference(left, right) => left.has(word) && !right.has(word),
-            Self::Complement(inner) => !inner.has(word),
-            Self::Star(body) => body.repeated(word, 0, u32::MAX),
-            Self::Plus(body) => body.repeated(word, 1, u32::MAX),
-            Self::Option(body) => word.is_empty() || body.has(word),
-            Self::Power(body, count) => body.repeated(word, *count, *count),
-            Self::Loop(body, low, high) => body.repeated(word, *low, *high),
+        let Expression(form, operands) = self;
+        let has_word = |operand: &Expression| operand.has(word);
+        match *form {
+            Form::None => false,
+            Form::All => true,
+            Form::AllChar => word.len() == 1,
+            Form::Word(ref own) => *word == **own,
+            Form::Range(low, high) => matches!(word, [one] if (low..=high).contains(one)),
+            Form::Concat => concatenation(operands, word),
+            Form::Union => operands.iter().any(has_word),
+            Form::Intersection => operands.iter().all(has_word),
+            Form::Difference => operands[0].has(word) && !operands[1..].iter().any(has_word),
+            Form::Complement => !operands[0].has(word),
+            Form::Star => operands[0].repeated(word, 0, u32::MAX),
+            Form::Plus => operands[0].repeated(word, 1, u32::MAX),
+            Form::Optional => word.is_empty() || operands[0].has(word),
+            Form::Power(count) => operands[0].repeated(word, count, count),
+            Form::Loop(low, high) => operands[0].repeated(word, low, high.unwrap_or(u32::MAX)),
         }
     }
 
