@@ -110,8 +110,8 @@ pub const DOMAINS: [Domain; 7] = [
     },
 ];
 
-/// An operator, and the ways in which it makes a term of one sort.
-type Choice = (Op, Vec<Instance>);
+/// The ways in which one operator makes a term of one sort.
+type Choice = Vec<Instance>;
 
 /// Draws the ground terms of a domain, well-sorted by construction.
 #[derive(Debug)]
@@ -135,42 +135,32 @@ impl GroundTerms {
         let mut makers: Vec<(Sort, Vec<Choice>)> = Vec::new();
         let languages = domain.theories.contains(&"Strings").then_some(Sort::REGLAN);
         for &sort in sorts.iter().chain(&languages) {
-            let mut choices: Vec<Choice> = Vec::new();
-            for instance in table().instances(sort, &sorts) {
+            let mut instances = table().instances(sort, &sorts);
+            instances.retain(|instance| {
                 let theory = instance.op.signature().theory.as_str();
                 let known = domain.theories.contains(&theory) || domain.around.contains(&theory);
                 // Solvers take no conditional languages.
                 let conditional = sort == Sort::REGLAN && theory == "Core";
-                if !known || conditional {
-                    continue;
-                }
-                match choices.last_mut() {
-                    Some((op, instances)) if *op == instance.op => instances.push(instance),
-                    _ => choices.push((instance.op, vec![instance])),
-                }
-            }
-            makers.push((sort, choices));
+                known && !conditional
+            });
+            makers.push((sort, Instance::group_by_operator(&instances)));
         }
         let operators: Vec<Op> = table()
             .operators()
             .filter(|op| domain.theories.contains(&op.signature().theory.as_str()))
             .collect();
         let every = |op: Op| -> Vec<Instance> {
-            let choices = makers.iter().flat_map(|(_, choices)| choices);
-            choices
-                .filter(|(maker, _)| *maker == op)
-                .flat_map(|(_, instances)| instances.clone())
-                .collect()
+            let all = makers.iter().flat_map(|(_, choices)| choices).flatten();
+            all.filter(|instance| instance.op == op).cloned().collect()
         };
         let applications = operators.iter().map(|&op| every(op)).collect();
         for (_, choices) in &mut makers {
-            choices.retain(|(op, _)| inner.contains(*op));
+            choices.retain(|instances| inner.contains(instances[0].op));
         }
         let asks = |each: &&Instance| {
             each.result != Sort::REGLAN && each.parameters.contains(&Sort::REGLAN)
         };
-        let made =
-            makers.iter().flat_map(|(_, choices)| choices).flat_map(|(_, instances)| instances);
+        let made = makers.iter().flat_map(|(_, choices)| choices).flatten();
         let askers = made.filter(asks).cloned().collect();
         GroundTerms { operators, applications, makers, askers, fragment: Fragment::standard() }
     }
@@ -201,7 +191,7 @@ impl GroundTerms {
         }
         let made = self.makers.iter().find(|(made, _)| *made == sort);
         match made.and_then(|(_, choices)| pick(rng, choices)) {
-            Some((_, instances)) => self.apply(pick(rng, instances)?, depth, None, terms, rng),
+            Some(instances) => self.apply(pick(rng, instances)?, depth, None, terms, rng),
             None => leaf::term(sort, terms, rng),
         }
     }

@@ -79,9 +79,9 @@ impl Layered {
     fn fill(&self, build: &mut Build<'_>) {
         self.parts.iter().for_each(|part| part.inputs(build));
         self.main_layer(build);
-        let before = build.nodes.terms().count();
+        let before = build.nodes.count();
         self.interleave(build);
-        if build.nodes.terms().count() > before {
+        if build.nodes.count() > before {
             // What was read is used in operations, too.
             self.main_layer(build);
         }
@@ -99,7 +99,7 @@ impl Layered {
     }
 
     fn main_layer(&self, build: &mut Build<'_>) {
-        self.layer(build, |part, build| part.term(build), add_node);
+        self.layer(build, |part, build| part.term(build), |build, term| build.add(term));
     }
 
     /// Makes all that stands between two main layers.
@@ -117,7 +117,7 @@ impl Layered {
         let references = build.parameters.references;
         build.nodes.begin_layer(references, |sort| self.parts.iter().any(|part| part.counts(sort)));
         let mut steps = STEPS * (references as usize) * (1 + build.nodes.lacking());
-        while build.nodes.lacks_uses() && steps > 0 {
+        while build.nodes.lacking() > 0 && steps > 0 {
             steps -= 1;
             let Some(part) = pick(build.rng, &self.parts) else { return };
             if let Some(node) = make(part.as_ref(), build) {
@@ -176,14 +176,9 @@ impl Layered {
         }
         predicates.extend(pick(build.rng, &booleans).filter(|_| predicates.len() < 2));
         build.predicates = predicates;
-        connectives::until_one(&mut build);
+        connectives::until(&mut build, 1);
         guarded(&mut build)
     }
-}
-
-/// Keeps a term of the main layer.
-fn add_node(build: &mut Build<'_>, term: TermId) {
-    build.add(term);
 }
 
 /// The one predicate that is left, with the guards of divisors.

@@ -126,7 +126,7 @@ mod tests {
                 let is_constant = |term: &TermId| {
                     !terms.arguments(*term).is_empty() && !has_variable(terms, *term)
                 };
-                let mut constants = (0..terms.len() as u32).map(TermId).filter(is_constant);
+                let mut constants = terms.ids().filter(is_constant);
                 assert!(constants.all(|term| terms.sort(term) == Sort::REGLAN), "{text}");
                 let size = script.assertions().map(|it| size_of(terms, it) + 2).sum::<usize>() - 2;
                 assert!(size >= largest, "{text}");

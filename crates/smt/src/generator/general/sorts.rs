@@ -2,7 +2,7 @@
 
 use super::construct::Construct;
 use super::draft::{Draft, Rule};
-use super::vocabulary::{Operator, SortGroup, Use, name_of};
+use super::vocabulary::{Operator, SortGroup, Use};
 use crate::smtlib::fragment::NEVER_CHAINED;
 use crate::smtlib::signature::{Bindings, Signature, SortPattern};
 use crate::smtlib::sort::Sort;
@@ -127,7 +127,7 @@ impl<'a> Draft<'a> {
             }
             // The sort of `ite` is that of its branches.
             _ => patterns
-                .filter(|pattern| signature.variables.is_empty() || name_of(pattern).is_none())
+                .filter(|pattern| signature.variables.is_empty() || pattern.name().is_none())
                 .collect(),
         };
         (0..GUESSES).find_map(|_| {
@@ -148,8 +148,7 @@ impl<'a> Draft<'a> {
         let patterns = || signature.parameters.iter().chain([&signature.result]);
         // Numerals alone would seldom give a defined sort.
         for pattern in patterns() {
-            let kind =
-                self.vocabulary.kinds.iter().find(|kind| Some(kind.name) == name_of(pattern));
+            let kind = self.vocabulary.kinds.iter().find(|kind| Some(kind.name) == pattern.name());
             if let (None, Some(kind)) = (pattern.instantiate(&bindings), kind)
                 && let Some(defined) = self.one_of(&kind.defined)
             {

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use super::*;
 use crate::smtlib::signature::{Op, table};
-use crate::smtlib::term::{Head, TermId};
+use crate::smtlib::term::Head;
 use msf_support::random::rng_for;
 
 fn fragment() -> Fragment {
@@ -71,7 +71,7 @@ fn mixed_scripts_are_small_and_have_every_operator_and_construct() {
         assert!(texts.contains(nested), "{nested}");
     }
     let compares_regexes = |script: &Script| {
-        (0..script.terms.len() as u32).map(|id| script.terms.parts(TermId(id))).any(|it| {
+        script.terms.ids().map(|term| script.terms.parts(term)).any(|it| {
             matches!(it.head, Head::Operator(op) if op.name() == "=")
                 && script.terms.sort(it.arguments[0]) == crate::smtlib::sort::Sort::REGLAN
         })
@@ -92,7 +92,7 @@ fn what_a_solver_refuses_in_a_trial_is_never_written() {
 #[test]
 fn an_argument_is_a_literal_if_a_solver_refuses_other_terms() {
     let exponents = |script: &Script| -> Vec<bool> {
-        let powers = (0..script.terms.len() as u32).map(|id| script.terms.parts(TermId(id)));
+        let powers = script.terms.ids().map(|term| script.terms.parts(term));
         let powers = powers.filter(|it| matches!(it.head, Head::Operator(op) if op.name() == "^"));
         powers.map(|it| matches!(script.terms.head(it.arguments[1]), Head::Literal(_))).collect()
     };

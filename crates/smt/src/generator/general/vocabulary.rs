@@ -243,7 +243,7 @@ impl SortGroup {
             .parameters
             .iter()
             .chain([&signature.result])
-            .filter(|pattern| name_of(pattern) == Some(self.name))
+            .filter(|pattern| pattern.name() == Some(self.name))
     }
 
     /// Whether its sorts have variables and contain no others.
@@ -254,24 +254,18 @@ impl SortGroup {
 
     pub(super) fn find_constructors(&mut self) {
         let constructs = |it: &&Operator| {
-            name_of(&it.signature.result) == Some(self.name)
+            it.signature.result.name() == Some(self.name)
                 && self.patterns(it.signature).count() == 1
         };
         self.constructors = self.operators.iter().filter(constructs).copied().collect();
     }
 }
 
-/// The name of the sorts that fit a pattern; `None` if any sort does.
-pub(super) fn name_of(pattern: &SortPattern) -> Option<Symbol> {
-    match pattern {
-        SortPattern::Sort(sort) => Some(sort.expression().name),
-        SortPattern::Application { name, .. } => Some(*name),
-        SortPattern::Variable(_) => None,
-    }
-}
-
 /// The names of the sorts of a signature's parameters and result, but `Bool`.
 pub(super) fn sort_names(signature: &Signature) -> Vec<Symbol> {
     let patterns = signature.parameters.iter().chain([&signature.result]);
-    patterns.filter(|pattern| pattern.ground() != Some(Sort::BOOL)).filter_map(name_of).collect()
+    patterns
+        .filter(|pattern| pattern.ground() != Some(Sort::BOOL))
+        .filter_map(SortPattern::name)
+        .collect()
 }

@@ -1,5 +1,3 @@
-use std::collections::BTreeSet;
-
 use super::*;
 use crate::semantics::evaluate::{Evaluator, Open};
 use crate::semantics::interpretation::Interpretation;
@@ -37,16 +35,9 @@ fn every_operator_of_every_domain_occurs_in_well_sorted_terms() {
                 .expect("the dialect spells all operators");
             let assertion = format!("(assert (= {text} {text}))");
             Script::read(&assertion);
-            let mut used = vec![false; script.terms.len()];
-            script.terms.mark_used(std::iter::once(root), &mut used);
-            let heads = (0..)
-                .zip(used)
-                .filter(|(_, used)| *used)
-                .map(|(id, _)| script.terms.head(TermId(id)));
-            let found: BTreeSet<Op> = heads
-                .filter_map(|head| if let Head::Operator(op) = head { Some(op) } else { None })
-                .collect();
-            assert!(found.contains(&generator.operators()[about]), "{text}");
+            let wanted = Head::Operator(generator.operators()[about]);
+            let subterms = script.terms.list_subterms(root);
+            assert!(subterms.iter().any(|&it| script.terms.head(it) == wanted), "{text}");
         }
     }
 }

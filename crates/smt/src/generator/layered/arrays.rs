@@ -79,10 +79,6 @@ impl Part for Arrays {
         build.due.writes = between(build.rng, 0, 2);
     }
 
-    fn counts(&self, _: Sort) -> bool {
-        false
-    }
-
     fn term(&self, _: &mut Build<'_>) -> Option<TermId> {
         None
     }
@@ -94,10 +90,6 @@ impl Part for Arrays {
     fn argument(&self, sort: Sort, build: &mut Build<'_>) -> Option<TermId> {
         sides(sort)?;
         build.draw(Wanted::Sort(sort))
-    }
-
-    fn literal(&self, _: Sort, _: &mut Build<'_>) -> Option<TermId> {
-        None
     }
 
     fn some_sort(&self, build: &mut Build<'_>) -> Option<Sort> {

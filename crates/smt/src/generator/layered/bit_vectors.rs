@@ -14,7 +14,7 @@ use crate::smtlib::signature::{Op, Signature, SortPattern};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{TermId, Terms};
-use msf_support::random::{below, between, chance, pick};
+use msf_support::random::{FuzzRng, below, between, chance, pick};
 
 /// How often an unequal pair is made equal by extending the smaller operand, not by slicing the
 /// larger one.
@@ -32,7 +32,7 @@ const NEWER: [&str; 10] = [
 ];
 
 /// What an operator needs of its operands.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, Debug)]
 enum OperandRule {
     /// One of any width, or two of one width.
     Plain {
@@ -44,10 +44,8 @@ enum OperandRule {
         signed: bool,
     },
     Concat,
-    Extract,
-    Repeat,
-    Extend,
-    Rotate,
+    /// One, and indices that are drawn for its width and the largest width.
+    Indexed(fn(u32, u32, &mut FuzzRng) -> Vec<u32>),
     /// `ite`, whose condition is a random bit.
     Choose,
 }
@@ -151,30 +149,10 @@ impl BitVectors {
                     (self.adapted(one, left, build)?, self.adapted(other, right, build)?);
                 build.apply(op, &[], &[one, other])
             }
-            OperandRule::Extract => {
+            OperandRule::Indexed(draw_indices) => {
                 let term = build.draw(any())?;
-                let own = width(build.terms, term)?;
-                let high = below(build.rng, own as usize) as u32;
-                let low = between(build.rng, 0, high);
-                build.apply(op, &[high, low], &[term])
-            }
-            OperandRule::Repeat => {
-                let term = build.draw(any())?;
-                let own = width(build.terms, term)?;
-                let times = between(build.rng, 1, (most / own).max(1));
-                build.apply(op, &[times], &[term])
-            }
-            OperandRule::Extend => {
-                let term = build.draw(any())?;
-                let own = width(build.terms, term)?;
-                let by = between(build.rng, 0, most.saturating_sub(own));
-                build.apply(op, &[by], &[term])
-            }
-            OperandRule::Rotate => {
-                let term = build.draw(any())?;
-                let own = width(build.terms, term)?;
-                let by = below(build.rng, own as usize) as u32;
-                build.apply(op, &[by], &[term])
+                let indices = draw_indices(width(build.terms, term)?, most, build.rng);
+                build.apply(op, &indices, &[term])
             }
             OperandRule::Choose => {
                 let condition = build.draw(any())?;
@@ -299,11 +277,7 @@ fn is_predicate(kind: OperandRule) -> bool {
 
 /// How an operator is applied; `None` of one that takes or gives no bit-vectors.
 fn kind_of(op: &str, signature: &Signature) -> Option<OperandRule> {
-    let is_bits = |pattern: &SortPattern| match pattern {
-        SortPattern::Application { name: own, .. } => *own == name(),
-        SortPattern::Sort(sort) => sort.expression().name == name(),
-        SortPattern::Variable(_) => false,
-    };
+    let is_bits = |pattern: &SortPattern| pattern.name() == Some(name());
     let predicate = signature.result.ground() == Some(Sort::BOOL);
     Some(match op {
         "=" | "distinct" => OperandRule::Plain { operands: 2, predicate: true },
@@ -312,10 +286,19 @@ fn kind_of(op: &str, signature: &Signature) -> Option<OperandRule> {
             return None;
         }
         "concat" => OperandRule::Concat,
-        "extract" => OperandRule::Extract,
-        "repeat" => OperandRule::Repeat,
-        "zero_extend" | "sign_extend" => OperandRule::Extend,
-        "rotate_left" | "rotate_right" => OperandRule::Rotate,
+        "extract" => OperandRule::Indexed(|own, _, rng| {
+            let high = between(rng, 0, own - 1);
+            vec![high, between(rng, 0, high)]
+        }),
+        "repeat" => {
+            OperandRule::Indexed(|own, most, rng| vec![between(rng, 1, (most / own).max(1))])
+        }
+        "zero_extend" | "sign_extend" => {
+            OperandRule::Indexed(|own, most, rng| vec![between(rng, 0, most.saturating_sub(own))])
+        }
+        "rotate_left" | "rotate_right" => {
+            OperandRule::Indexed(|own, _, rng| vec![between(rng, 0, own - 1)])
+        }
         _ if !signature.indices.is_empty() || !(predicate || is_bits(&signature.result)) => {
             return None;
         }

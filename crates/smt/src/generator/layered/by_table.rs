@@ -7,7 +7,7 @@ use super::parameters::{Division, Parameters};
 use super::part::Part;
 use crate::generator::literal;
 use crate::smtlib::fragment::Fragment;
-use crate::smtlib::signature::{Instance, Op, table};
+use crate::smtlib::signature::{Instance, table};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::TermId;
 use msf_support::random::{below, pick};
@@ -32,8 +32,8 @@ pub(super) struct Domain {
     pub(super) literal: Literal,
 }
 
-/// An operator, and the ways in which it makes a term of one sort.
-type Choice = (Op, Vec<Instance>);
+/// The ways in which one operator makes a term of one sort.
+type Choice = Vec<Instance>;
 
 /// The part of a logic that has the terms of such a theory.
 #[derive(Debug)]
@@ -75,19 +75,14 @@ impl ByTable {
                 && instance.parameters.iter().any(|sort| *sort != Sort::BOOL)
         };
         let made = |sort: Sort| -> Vec<Choice> {
-            let mut choices: Vec<Choice> = Vec::new();
-            for instance in table().instances(sort, &values).into_iter().filter(is_known) {
-                match choices.last_mut() {
-                    Some((op, instances)) if *op == instance.op => instances.push(instance),
-                    _ => choices.push((instance.op, vec![instance])),
-                }
-            }
-            choices
+            let mut instances = table().instances(sort, &values);
+            instances.retain(is_known);
+            Instance::group_by_operator(&instances)
         };
         let terms = all.iter().flat_map(|&sort| made(sort)).collect();
         let mut predicates = made(Sort::BOOL);
         // No condition within a predicate that is one.
-        predicates.retain_mut(|(_, instances)| {
+        predicates.retain_mut(|instances| {
             instances.retain(|instance| !instance.parameters.contains(&Sort::BOOL));
             !instances.is_empty()
         });
@@ -104,8 +99,9 @@ impl ByTable {
 
     /// A random operator of these applied to random nodes.
     fn made(&self, choices: &[Choice], build: &mut Build<'_>) -> Option<TermId> {
-        let (op, instances) = pick(build.rng, choices)?;
+        let instances = pick(build.rng, choices)?;
         let instance = pick(build.rng, instances)?;
+        let op = instance.op;
         let signature = op.signature();
         let ordered: Vec<&Vec<u32>> = instance
             .indices
@@ -115,7 +111,7 @@ impl ByTable {
         let indices = pick(build.rng, &ordered)?;
         if !signature.literal_arguments.is_empty() {
             let bounds = literal::character_range(&[], build.terms, build.rng);
-            return build.apply(*op, indices, &bounds);
+            return build.apply(op, indices, &bounds);
         }
         let divides = DIVISIONS.contains(&op.name());
         let restricted = self.linear && signature.linear;
@@ -135,7 +131,7 @@ impl ByTable {
             let guard = build.named("distinct", &[*arguments.last()?, zero])?;
             build.guards.push(guard);
         }
-        build.apply(*op, indices, &arguments)
+        build.apply(op, indices, &arguments)
     }
 
     /// A literal that may be a divisor, or a factor that leaves something.

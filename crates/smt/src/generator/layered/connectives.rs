@@ -20,13 +20,8 @@ pub(super) fn connect(build: &mut Build<'_>) {
     }
 }
 
-/// Connects the predicates at random until one is left.
-pub(super) fn until_one(build: &mut Build<'_>) {
-    until(build, 1);
-}
-
 /// Random roots give way to their connection, until few are left.
-fn until(build: &mut Build<'_>, left: usize) {
+pub(super) fn until(build: &mut Build<'_>, left: usize) {
     const CONNECTIVES: [&str; 5] = ["and", "or", "xor", "=>", "="];
     while build.predicates.len() > left {
         let roots = build.predicates.len();
@@ -93,9 +88,8 @@ fn clauses(build: &mut Build<'_>, left: usize) {
         clauses.extend(joined(build, "or", &literals));
     }
     let size = clauses.len().div_ceil(left);
-    let groups: Vec<Vec<TermId>> = clauses.chunks(size).map(<[TermId]>::to_vec).collect();
-    for group in groups {
-        let formula = joined(build, "and", &group);
+    for group in clauses.chunks(size) {
+        let formula = joined(build, "and", group);
         build.predicates.extend(formula);
     }
 }

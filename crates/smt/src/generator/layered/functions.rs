@@ -61,10 +61,6 @@ impl Part for Functions {
 
     fn constants(&self, _: &mut Build<'_>) {}
 
-    fn counts(&self, _: Sort) -> bool {
-        false
-    }
-
     fn term(&self, build: &mut Build<'_>) -> Option<TermId> {
         // As often as an operator where there are many, so that a formula is not made of functions.
         if chance(build.rng, 0.5) { Functions::applied(false, build) } else { None }
@@ -75,10 +71,6 @@ impl Part for Functions {
     }
 
     fn argument(&self, _: Sort, _: &mut Build<'_>) -> Option<TermId> {
-        None
-    }
-
-    fn literal(&self, _: Sort, _: &mut Build<'_>) -> Option<TermId> {
         None
     }
 

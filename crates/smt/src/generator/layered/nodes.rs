@@ -78,11 +78,6 @@ impl Nodes {
         self.wanted.extend(self.all.iter().find(|node| node.term == term).map(|&node| (node, 1)));
     }
 
-    /// Whether some node lacks uses.
-    pub(super) fn lacks_uses(&self) -> bool {
-        !self.wanted.is_empty()
-    }
-
     /// How many nodes lack uses.
     pub(super) fn lacking(&self) -> usize {
         self.wanted.len()
@@ -129,8 +124,8 @@ impl Nodes {
         }
     }
 
-    /// The nodes that have been made, in order.
-    pub(super) fn terms(&self) -> impl Iterator<Item = TermId> + '_ {
-        self.all.iter().map(|node| node.term)
+    /// How many nodes have been made.
+    pub(super) fn count(&self) -> usize {
+        self.all.len()
     }
 }

@@ -15,7 +15,9 @@ pub(super) trait Part: Send + Sync + Debug {
     fn constants(&self, build: &mut Build<'_>);
 
     /// Whether a layer is not complete before every node of this sort is used.
-    fn counts(&self, sort: Sort) -> bool;
+    fn counts(&self, _: Sort) -> bool {
+        false
+    }
 
     /// A term of the main layer over random nodes.
     fn term(&self, build: &mut Build<'_>) -> Option<TermId>;
@@ -26,8 +28,10 @@ pub(super) trait Part: Send + Sync + Debug {
     /// A random node made to `sort`, or a literal; `None` for a sort that is not the part's.
     fn argument(&self, sort: Sort, build: &mut Build<'_>) -> Option<TermId>;
 
-    /// A literal of `sort`; `None` for a sort that is not the part's, or has no literals.
-    fn literal(&self, sort: Sort, build: &mut Build<'_>) -> Option<TermId>;
+    /// A literal of a sort; `None` for a sort that is not the part's, or has no literals.
+    fn literal(&self, _: Sort, _: &mut Build<'_>) -> Option<TermId> {
+        None
+    }
 
     /// A sort for a new variable, or of a function.
     fn some_sort(&self, build: &mut Build<'_>) -> Option<Sort>;

@@ -26,22 +26,9 @@ pub(super) fn with_names(terms: &mut Terms, root: TermId, most: u64) -> TermId {
     let mut named: FxHashMap<TermId, TermId> = FxHashMap::default();
     let mut values = Vec::new();
     for term in all {
-        let parts = terms.parts(term);
-        let arguments: Vec<TermId> =
-            parts.arguments.iter().map(|argument| named[argument]).collect();
-        let made = if arguments == parts.arguments {
-            term
-        } else {
-            let (head, sort) = (parts.head, parts.sort);
-            let (words, binders) = (parts.words.to_vec(), parts.binders.to_vec());
-            terms.intern(Parts {
-                head,
-                sort,
-                arguments: &arguments,
-                words: &words,
-                binders: &binders,
-            })
-        };
+        let own = terms.arguments(term);
+        let arguments: Vec<TermId> = own.iter().map(|argument| named[argument]).collect();
+        let made = if arguments == own { term } else { terms.with_arguments(term, &arguments) };
         let is_shared = uses.get(&term).is_some_and(|&uses| uses > 1) && !arguments.is_empty();
         let stands_for = if is_shared {
             let (name, sort) = (Symbol::new(&format!("e{}", values.len())), terms.sort(term));
@@ -54,13 +41,7 @@ pub(super) fn with_names(terms: &mut Terms, root: TermId, most: u64) -> TermId {
     }
     values.into_iter().rev().fold(named[&root], |body, (name, sort, value)| {
         let arguments = [value, body];
-        let (sort_of_body, binders) = (terms.sort(body), [(name, sort)]);
-        terms.intern(Parts {
-            head: Head::Let,
-            sort: sort_of_body,
-            arguments: &arguments,
-            words: &[],
-            binders: &binders,
-        })
+        let parts = Parts::plain(Head::Let, terms.sort(body), &arguments);
+        terms.intern(Parts { binders: &[(name, sort)], ..parts })
     })
 }

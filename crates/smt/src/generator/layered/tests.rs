@@ -5,22 +5,12 @@ use super::*;
 use crate::generator::grammar;
 use crate::smtlib::dialect::Dialect;
 use crate::smtlib::operator_set::OperatorSet;
-use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::signature::Op;
-use crate::smtlib::term::Head;
 use msf_support::random::rng_for;
 
 fn layered(preset: &Preset, parameters: Parameters) -> Layered {
     Layered::new(preset, parameters, &Fragment::standard().in_logic(preset.logic))
         .expect("sound parameters")
-}
-
-fn operators_of(script: &Script, found: &mut OperatorSet) {
-    for index in 0..script.terms.len() as u32 {
-        if let Head::Operator(op) = script.terms.head(TermId(index)) {
-            found.insert(op);
-        }
-    }
 }
 
 /// Reading checks every sort and every scope.
@@ -33,9 +23,7 @@ fn every_formula_is_read_as_it_is_and_admitted_in_its_logic() {
         for slot in 0..60 {
             let script = generator.generate(&mut rng_for(1, 0, slot));
             let text = script.print();
-            let read =
-                parse(&text, preset.name, &ParseOptions { dialect: Some(Dialect::SmtLib26) });
-            let read = read.unwrap_or_else(|error| panic!("{error}\n{text}"));
+            let read = Script::read_as(&text, Dialect::SmtLib26);
             assert!(read == script, "{}: {text}", preset.name);
             if let Err(violation) = fragment.admits(&script) {
                 panic!("{}: {violation}\n{text}", preset.name);
@@ -54,7 +42,7 @@ fn every_operator_of_bit_vectors_and_arrays_occurs() {
         let generator = layered(preset, parameters);
         let mut found = OperatorSet::new();
         for slot in 0..300 {
-            operators_of(&generator.generate(&mut rng_for(2, 0, slot)), &mut found);
+            found.extend(generator.generate(&mut rng_for(2, 0, slot)).list_operators());
         }
         let wanted = Fragment::standard().in_logic(preset.logic).operators;
         let missing: Vec<&str> = wanted

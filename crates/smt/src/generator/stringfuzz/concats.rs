@@ -112,7 +112,7 @@ impl Concats {
                 let character = fuzz_character(sketch.rng);
                 let (character, index) = (sketch.string([character]), sketch.numeral(index as u64));
                 let extracted = sketch.apply("str.at", &[variables[variable], index]);
-                sketch.assert_equal(character, extracted);
+                sketch.relate("=", character, extracted);
             }
         }
     }
@@ -135,7 +135,7 @@ impl Shape for Concats {
         match self.depth_type {
             DepthType::Syntactic => {
                 let concatenation = self.concatenation(&variables[1..], sketch);
-                sketch.assert_equal(variables[0], concatenation);
+                sketch.relate("=", variables[0], concatenation);
             }
             DepthType::Semantic => {
                 for number in 0..self.concatenations() {
@@ -143,13 +143,13 @@ impl Shape for Concats {
                     let whole = if self.balanced { number } else { 2 * number };
                     let concatenation =
                         sketch.apply("str.++", &variables[2 * number + 1..2 * number + 3]);
-                    sketch.assert_equal(variables[whole], concatenation);
+                    sketch.relate("=", variables[whole], concatenation);
                 }
             }
         }
         if let Some(solution) = &self.solution {
             let solution = sketch.string(solution.chars().map(u32::from));
-            sketch.assert_equal(variables[0], solution);
+            sketch.relate("=", variables[0], solution);
         }
         self.assert_characters(&variables, sketch);
     }

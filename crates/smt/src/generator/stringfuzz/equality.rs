@@ -92,7 +92,7 @@ impl Shape for Equality {
         let root = sketch.variable();
         for _ in 0..self.expressions {
             let concatenation = self.concatenation(sketch);
-            sketch.assert_equal(root, concatenation);
+            sketch.relate("=", root, concatenation);
         }
     }
 }

@@ -56,8 +56,7 @@ impl Shape for Lengths {
             let relations: &[&str] = if self.random_relations { &["=", ">", "<"] } else { &["="] };
             let relation = pick(sketch.rng, relations).copied().unwrap_or("=");
             let (given, actual) = (sketch.numeral(length), sketch.apply("str.len", &[term]));
-            let related = sketch.apply(relation, &[given, actual]);
-            sketch.assert(related);
+            sketch.relate(relation, given, actual);
         };
         for &(variable, length) in &variables {
             assert_length(variable, length, sketch);

@@ -35,6 +35,6 @@ impl Shape for Overlaps {
         let middle = sketch.join("str.++", &variables);
         let (one, other) =
             (sketch.apply("str.++", &[left, middle]), sketch.apply("str.++", &[middle, right]));
-        sketch.assert_equal(one, other);
+        sketch.relate("=", one, other);
     }
 }

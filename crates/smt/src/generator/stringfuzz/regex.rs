@@ -253,13 +253,11 @@ impl Shape for Regex {
         let length = sketch.apply("str.len", &[variable]);
         if let Some(least) = self.var_min {
             let least = sketch.numeral(u64::from(least));
-            let bound = sketch.apply("<=", &[least, length]);
-            sketch.assert(bound);
+            sketch.relate("<=", least, length);
         }
         if let Some(greatest) = self.var_max {
             let greatest = sketch.numeral(u64::from(greatest));
-            let bound = sketch.apply("<=", &[length, greatest]);
-            sketch.assert(bound);
+            sketch.relate("<=", length, greatest);
         }
     }
 }

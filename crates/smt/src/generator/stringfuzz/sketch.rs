@@ -121,9 +121,9 @@ impl Sketch<'_> {
         self.assertions.push(term);
     }
 
-    /// Asserts that two terms are equal.
-    pub(super) fn assert_equal(&mut self, one: TermId, other: TermId) {
-        let equality = self.apply("=", &[one, other]);
-        self.assert(equality);
+    /// Asserts that two terms are in a relation, such as `=`.
+    pub(super) fn relate(&mut self, relation: &str, one: TermId, other: TermId) {
+        let related = self.apply(relation, &[one, other]);
+        self.assert(related);
     }
 }

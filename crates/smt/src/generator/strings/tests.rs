@@ -11,14 +11,6 @@ fn depth(terms: &Terms, term: TermId) -> u32 {
     below.map_or(0, |below| below + 1)
 }
 
-fn operators_of(script: &Script, found: &mut OperatorSet) {
-    for index in 0..script.terms.len() as u32 {
-        if let Head::Operator(op) = script.terms.head(TermId(index)) {
-            found.insert(op);
-        }
-    }
-}
-
 #[test]
 fn every_operator_of_the_fragment_is_drawn_and_no_other() {
     for fragment in [Fragment::paper(), Fragment::standard()] {
@@ -28,7 +20,7 @@ fn every_operator_of_the_fragment_is_drawn_and_no_other() {
         );
         let mut found = OperatorSet::new();
         for slot in 0..3000 {
-            operators_of(&Generator::generate(&generator, &mut rng_for(1, 0, slot)), &mut found);
+            found.extend(generator.generate(&mut rng_for(1, 0, slot)).list_operators());
         }
         let missing: Vec<&str> =
             fragment.operators.difference(&found).iter().map(Op::name).collect();
@@ -42,7 +34,7 @@ fn assertions_nest_no_deeper_than_they_may() {
     let parameters = Parameters { depth: 2, ..Parameters::default() };
     let generator = StringGenerator::new(parameters, &Fragment::paper());
     for slot in 0..200 {
-        let script = Generator::generate(&generator, &mut rng_for(2, 0, slot));
+        let script = generator.generate(&mut rng_for(2, 0, slot));
         for root in script.assertions() {
             // A leaf that is a regular expression of one string is one application more.
             assert!((1..=3).contains(&depth(&script.terms, root)));
@@ -55,10 +47,7 @@ fn a_script_has_a_variable_even_if_leaves_are_literals() {
     let parameters = Parameters { literal_probability: 1.0, ..Parameters::default() };
     let generator = StringGenerator::new(parameters, &Fragment::paper());
     for slot in 0..100 {
-        assert_eq!(
-            Generator::generate(&generator, &mut rng_for(3, 0, slot)).declarations().count().min(1),
-            1
-        );
+        assert_eq!(generator.generate(&mut rng_for(3, 0, slot)).declarations().count().min(1), 1);
     }
 }
 
@@ -66,10 +55,12 @@ fn a_script_has_a_variable_even_if_leaves_are_literals() {
 fn more_variables_than_are_tracked_are_pruned_too() {
     let parameters = Parameters { variables: 100, ..Parameters::default() };
     let generator = StringGenerator::new(parameters, &Fragment::paper());
-    let script = Generator::generate(&generator, &mut rng_for(4, 0, 0));
+    let script = generator.generate(&mut rng_for(4, 0, 0));
     let tidied = script.compacted();
-    let used: Vec<Symbol> = (0..tidied.terms.len() as u32)
-        .filter_map(|index| match tidied.terms.head(TermId(index)) {
+    let used: Vec<Symbol> = tidied
+        .terms
+        .ids()
+        .filter_map(|term| match tidied.terms.head(term) {
             Head::Constant(name) => Some(name),
             _ => None,
         })
@@ -83,7 +74,7 @@ fn memory_is_reused_without_leaving_traces() {
     let mut reused = Script::new();
     for slot in 0..50 {
         Generator::generate_into(&generator, &mut reused, &mut rng_for(5, 0, slot));
-        assert_eq!(reused, Generator::generate(&generator, &mut rng_for(5, 0, slot)));
+        assert_eq!(reused, generator.generate(&mut rng_for(5, 0, slot)));
     }
 }
 

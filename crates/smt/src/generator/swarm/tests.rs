@@ -4,21 +4,13 @@ use std::collections::BTreeSet;
 
 use super::*;
 use crate::smtlib::dialect::Dialect;
-use crate::smtlib::term::{Head, TermId};
+use crate::smtlib::term::Head;
 
 /// What the assertions of a script hold: its operators' names, and whether there is a variable.
 fn contents(script: &Script) -> (BTreeSet<&'static str>, bool) {
-    let mut used = vec![false; script.terms.len()];
-    script.terms.mark_used(script.assertions(), &mut used);
-    let (mut operators, mut has_variable) = (BTreeSet::new(), false);
-    for index in (0..used.len()).filter(|&index| used[index]) {
-        match script.terms.head(TermId(index as u32)) {
-            Head::Operator(op) => drop(operators.insert(op.name())),
-            Head::Constant(_) => has_variable = true,
-            _ => {}
-        }
-    }
-    (operators, has_variable)
+    let mut terms = script.terms.subterms(script.assertions());
+    let has_variable = terms.any(|it| matches!(script.terms.head(it), Head::Constant(_)));
+    (script.operator_counts().into_keys().collect(), has_variable)
 }
 
 #[test]
