@@ -100,13 +100,8 @@ fn child(home: &Script, given: &[usize], guest: &Script, taken: &[usize]) -> Scr
     for &index in given.iter().rev() {
         child.commands.remove(index);
     }
-    let roots: Vec<TermId> = taken
-        .iter()
-        .filter_map(|&index| match guest.commands.get(index) {
-            Some(Command::Assert(root)) => Some(*root),
-            _ => None,
-        })
-        .collect();
+    let roots: Vec<TermId> =
+        taken.iter().flat_map(|&index| guest.commands[index].terms()).collect();
     let names = receive_declarations(&mut child, guest, &roots);
     for root in roots {
         let copy = import_renamed(&mut child.terms, &guest.terms, root, &names);
@@ -162,11 +157,7 @@ fn receive_declarations(
     let mut taken_by_child = None;
     for (name, meaning) in offered.iter().filter(|(name, _)| needed.contains(name)) {
         let own = meanings(child).into_iter().find(|(each, _)| each == name).map(|(_, own)| own);
-        let is_shared = match (&own, meaning) {
-            (Some(Meaning::Declared(own)), Meaning::Declared(other)) => own == other,
-            _ => false,
-        };
-        if is_shared {
+        if matches!(meaning, Meaning::Declared(_)) && own.as_ref() == Some(meaning) {
             continue;
         }
         // A definition is received under another name even if the child has an equal one: comparing
@@ -223,10 +214,8 @@ fn needed_names(
 
 /// Whether a binder of the script introduces the name.
 fn is_bound_name(script: &Script, name: Symbol) -> bool {
-    let binds = |index: u32| {
-        script.terms.parts(TermId(index)).binders.iter().any(|(bound, _)| *bound == name)
-    };
-    (0..script.terms.len() as u32).any(binds)
+    let mut binders = script.terms.ids().flat_map(|term| script.terms.parts(term).binders);
+    binders.any(|(bound, _)| *bound == name)
 }
 
 /// Adds declarations and definitions of `guest` to `child`, in order, under their new names.
@@ -307,9 +296,8 @@ mod tests {
 
     #[test]
     fn a_received_variable_does_not_take_the_name_of_a_constructor() {
-        let read = |text: &str| Script::read(text);
-        let home = read("(declare-datatypes ((E 0)) (((a) (b))))(assert (distinct a b))");
-        let child = conjoined(&home, &read("(declare-const a Int)(assert (> a 0))"));
+        let home = Script::read("(declare-datatypes ((E 0)) (((a) (b))))(assert (distinct a b))");
+        let child = conjoined(&home, &Script::read("(declare-const a Int)(assert (> a 0))"));
         let names: Vec<&str> = child.declarations().map(|it| it.name.as_str()).collect();
         assert_eq!(names, ["var0"]);
     }

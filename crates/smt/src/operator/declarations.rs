@@ -5,9 +5,9 @@ use std::ops::Range;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::smtlib::annotation::name_in;
-use crate::smtlib::lexer::{Lexer, TokenKind};
+use crate::smtlib::lexer::tokens;
 use crate::smtlib::parser::NamesInText;
-use crate::smtlib::printer::write_symbol;
+use crate::smtlib::printer::spell_symbol;
 use crate::smtlib::script::{Command, Declaration, Definition, Script};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
@@ -71,24 +71,7 @@ pub fn standing_alone(script: &Script) -> FxHashSet<Symbol> {
 /// The symbols in text that is kept as it is written, each with the place where it stands.
 pub fn words_of(text: Symbol) -> impl Iterator<Item = (Range<usize>, Symbol)> {
     let text = text.as_str();
-    let mut lexer = Lexer::new(text, false);
-    std::iter::from_fn(move || {
-        loop {
-            let token = lexer.next_token().ok()?;
-            let place = token.start as usize..token.end as usize;
-            match token.kind {
-                TokenKind::End => return None,
-                TokenKind::Symbol => return Some((place.clone(), Symbol::new(&text[place]))),
-                TokenKind::QuotedSymbol => {
-                    return Some((
-                        place.clone(),
-                        Symbol::new(&text[place.start + 1..place.end - 1]),
-                    ));
-                }
-                _ => {}
-            }
-        }
-    })
+    tokens(text).filter_map(move |token| Some((token.bytes(), Symbol::new(token.symbol_in(text)?))))
 }
 
 /// Text that is kept as it is written, with other names for some of its symbols.
@@ -108,8 +91,7 @@ pub(super) fn renamed_among(
     for (place, word) in words {
         if let Some(new) = names.get(&word) {
             renamed.push_str(&text.as_str()[done..place.start]);
-            // Writing to a string cannot fail.
-            let _ = write_symbol(&mut renamed, new.as_str());
+            renamed.push_str(&spell_symbol(new.as_str()));
             done = place.end;
         }
     }
@@ -263,10 +245,16 @@ pub fn fresh_name(script: &Script) -> Symbol {
 /// Declares a variable whose name is not among the `taken` ones, and adds it to them.
 #[expect(clippy::implicit_hasher, reason = "the project has one hasher")]
 pub fn fresh_variable(script: &mut Script, taken: &mut FxHashSet<Symbol>, sort: Sort) -> TermId {
-    let name = untaken_name(|name| taken.contains(&name));
-    taken.insert(name);
+    let name = take_name(taken);
     declare(script, name, sort);
     script.terms.constant(name, sort)
+}
+
+/// A name `varN` that is not among the `taken` ones, and is added to them.
+pub(super) fn take_name(taken: &mut FxHashSet<Symbol>) -> Symbol {
+    let name = untaken_name(|name| taken.contains(&name));
+    taken.insert(name);
+    name
 }
 
 /// The first name `varN` that `taken` does not refuse.
@@ -294,8 +282,7 @@ pub fn taken_names(script: &Script) -> FxHashSet<Symbol> {
 
 /// The names that a script declares or defines, but for those in commands that are kept as text.
 pub(super) fn declared_names(script: &Script) -> impl Iterator<Item = Symbol> {
-    let defined = script.commands.iter().flat_map(Command::definitions).map(|each| each.name);
-    script.declarations().map(|each| each.name).chain(defined)
+    script.commands.iter().flat_map(Command::names)
 }
 
 /// The names of the parameters of definitions, and of the variables of binders and patterns.

@@ -4,7 +4,7 @@
 use super::Context;
 use super::declarations::{assertion_indices, fresh_variable, taken_names, tidy};
 use super::mutation::{
-    DeleteAssertion, MutationResult, Mutator, ReplaceOperator, is_free_place, is_movable,
+    DELETE_ASSERTION, Mutator, Named, REPLACE_OPERATOR, is_free_place, is_movable,
 };
 use super::position::Occurrences;
 use super::stringfuzz::DOUBLE;
@@ -13,16 +13,16 @@ use crate::smtlib::term::{Head, TermId, Terms};
 use msf_support::random::{FuzzRng, below, chance, pick};
 
 pub const LOCAL: [&dyn Mutator; 9] = [
-    &Local("replace-leaf", replace_leaf),
-    &Local("extend-leaf", extend_leaf),
-    &Local("extend-leaves", |script, rng| {
-        extend_leaf(script, rng).and_then(|()| extend_leaf(script, rng))
+    &Named("replace-leaf", |script, rng, _| replace_one(script, is_leaf, leaf_like, rng)),
+    &Named("extend-leaf", extend_leaf),
+    &Named("extend-leaves", |script, rng, context| {
+        extend_leaf(script, rng, context).and_then(|()| extend_leaf(script, rng, context))
     }),
-    &Local("instantiate", instantiate),
-    &Local("hoist", hoist),
-    &Local("negate", negate),
-    &ReplaceOperator,
-    &DeleteAssertion,
+    &Named("instantiate", instantiate),
+    &Named("hoist", hoist),
+    &Named("negate", negate),
+    &REPLACE_OPERATOR,
+    &DELETE_ASSERTION,
     &DOUBLE,
 ];
 
@@ -33,25 +33,7 @@ const JOINING: [&str; 7] = ["str.++", "+", "*", "bvadd", "bvmul", "bvxor", "xor"
 const LITERAL: f64 = 0.35;
 const NEW_VARIABLE: f64 = 0.2;
 
-/// A name, and a change that returns `None` where it does not apply.
-#[derive(Debug)]
-struct Local(&'static str, fn(&mut Script, &mut FuzzRng) -> Option<()>);
-
-impl Mutator for Local {
-    fn name(&self) -> &'static str {
-        self.0
-    }
-
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> MutationResult {
-        self.1(script, rng).map_or(MutationResult::Skipped, |()| MutationResult::Mutated)
-    }
-}
-
-fn replace_leaf(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
-    replace_one(script, is_leaf, leaf_like, rng)
-}
-
-fn extend_leaf(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
+fn extend_leaf(script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> Option<()> {
     replace_one(script, is_leaf, extended, rng)
 }
 
@@ -79,7 +61,7 @@ pub fn extend_leaves(
 }
 
 /// Extends a variable in the same way everywhere, so an unsatisfiable script stays so.
-fn instantiate(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
+fn instantiate(script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> Option<()> {
     let variable = drawn(script, is_variable, rng)?;
     let by = extended(script, variable, rng)?;
     script.substitute_in_assertions(|term| (term == variable).then_some(by));
@@ -87,7 +69,7 @@ fn instantiate(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
 }
 
 /// Replaces an application by one of its arguments.
-fn hoist(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
+fn hoist(script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> Option<()> {
     let fitting = |terms: &Terms, term| -> Vec<TermId> {
         let fits = |&it: &TermId| terms.sort(it) == terms.sort(term) && is_movable(terms, it);
         terms.arguments(term).iter().copied().filter(fits).collect()
@@ -103,7 +85,7 @@ fn hoist(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
     )
 }
 
-fn negate(script: &mut Script, rng: &mut FuzzRng) -> Option<()> {
+fn negate(script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> Option<()> {
     let &index = pick(rng, &assertion_indices(script))?;
     let Command::Assert(root) = &mut script.commands[index] else { return None };
     *root = match (script.terms.head(*root), script.terms.arguments(*root)) {

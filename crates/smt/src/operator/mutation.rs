@@ -9,16 +9,16 @@ mod fuzz_literals;
 mod new_variable;
 mod replace_operator;
 
-pub use add_assertion::AddAssertion;
+pub use add_assertion::ADD_ASSERTION;
 pub(super) use add_assertion::add_assertion;
-pub use delete_assertion::DeleteAssertion;
-pub use delete_variable::DeleteVariable;
-pub use exchange_subterms::ExchangeSubterms;
+pub use delete_assertion::DELETE_ASSERTION;
+pub use delete_variable::DELETE_VARIABLE;
+pub use exchange_subterms::EXCHANGE_SUBTERMS;
 pub(super) use exchange_subterms::{exchange, has_own_sort, is_movable};
-pub use fuzz_literals::FuzzLiterals;
+pub use fuzz_literals::FUZZ_LITERALS;
 pub(super) use fuzz_literals::{fuzz_characters, fuzz_numeral};
-pub use new_variable::NewVariable;
-pub use replace_operator::ReplaceOperator;
+pub use new_variable::NEW_VARIABLE;
+pub use replace_operator::REPLACE_OPERATOR;
 pub(super) use replace_operator::alternatives;
 
 use super::{Context, declarations};
@@ -36,6 +36,13 @@ pub enum MutationResult {
     Skipped,
 }
 
+impl MutationResult {
+    /// That of a change which returns `None` where it does not apply.
+    pub(super) fn of(change: Option<()>) -> Self {
+        change.map_or(MutationResult::Skipped, |()| MutationResult::Mutated)
+    }
+}
+
 /// A mutation operator. It keeps the script well-sorted; whether the result is in the fragment is
 /// checked afterwards.
 pub trait Mutator: Send + Sync + std::fmt::Debug {
@@ -51,15 +58,37 @@ pub trait Mutator: Send + Sync + std::fmt::Debug {
     ) -> MutationResult;
 }
 
+/// An operator without settings: its name, and what it does.
+#[derive(Debug)]
+pub struct Named(pub(super) &'static str, pub(super) Change);
+
+/// Returns `None` where it does not apply.
+type Change = fn(&mut Script, &mut FuzzRng, &Context<'_>) -> Option<()>;
+
+impl Mutator for Named {
+    fn name(&self) -> &'static str {
+        self.0
+    }
+
+    fn mutate(
+        &self,
+        script: &mut Script,
+        rng: &mut FuzzRng,
+        context: &Context<'_>,
+    ) -> MutationResult {
+        MutationResult::of(self.1(script, rng, context))
+    }
+}
+
 /// The paper's seven operators.
 pub const MUTATORS: [&dyn Mutator; 7] = [
-    &NewVariable,
-    &DeleteVariable,
-    &AddAssertion,
-    &DeleteAssertion,
-    &FuzzLiterals,
-    &ReplaceOperator,
-    &ExchangeSubterms,
+    &NEW_VARIABLE,
+    &DELETE_VARIABLE,
+    &ADD_ASSERTION,
+    &DELETE_ASSERTION,
+    &FUZZ_LITERALS,
+    &REPLACE_OPERATOR,
+    &EXCHANGE_SUBTERMS,
 ];
 
 /// How often one operator is tried on a script before another is drawn: most tries succeed, and

@@ -144,18 +144,13 @@ fn expanded(
                 expanded(terms, *arguments.last()?, &scope, allowance, nesting)?
             }
             Head::Annotation(_) => done[arguments.first()?],
-            Head::Forall | Head::Exists | Head::Binder(_) | Head::Match => {
-                // Capture: a value that stands for a name must not hold a variable of the same name
-                // as a binder's.
-                let free = |value: &TermId| !terms.is_closed(*value);
-                if scope.values().any(free)
-                    || parts.binders.iter().any(|(name, _)| scope.contains_key(name))
-                {
-                    return None;
-                }
-                let changed: Vec<TermId> =
-                    arguments.iter().map(|argument| done[argument]).collect();
-                terms.with_arguments(next, &changed)
+            // Capture: a value that stands for a name must not hold a variable of the same name as
+            // a binder's.
+            Head::Forall | Head::Exists | Head::Binder(_) | Head::Match
+                if scope.values().any(|&value| !terms.is_closed(value))
+                    || parts.binders.iter().any(|(name, _)| scope.contains_key(name)) =>
+            {
+                return None;
             }
             _ => {
                 let changed: Vec<TermId> =

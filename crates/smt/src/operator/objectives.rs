@@ -4,9 +4,9 @@
 
 use std::ops::Range;
 
-use super::declarations::{taken_names, untaken_name};
+use super::declarations::{take_name, taken_names};
 use crate::smtlib::dialect::Dialect;
-use crate::smtlib::lexer::{Lexer, TokenKind};
+use crate::smtlib::lexer::{TokenKind, tokens};
 use crate::smtlib::parser::{ParseOptions, parse};
 use crate::smtlib::script::{Command, Definition, Script};
 use crate::smtlib::symbol::Symbol;
@@ -34,8 +34,8 @@ pub fn with_defined_objectives(script: &Script) -> Option<Script> {
             read.commands.push(command);
             continue;
         };
-        let (body, name) = (*command.terms().first()?, untaken_name(|name| taken.contains(&name)));
-        taken.insert(name);
+        let body = *command.terms().first()?;
+        let name = take_name(&mut taken);
         let definition =
             Definition { name, parameters: Vec::new(), sort: read.terms.sort(body), body };
         let named = format!("{}{name}{}", &text[..term.start], &text[term.end..]);
@@ -48,9 +48,7 @@ pub fn with_defined_objectives(script: &Script) -> Option<Script> {
 /// parentheses.
 fn compound_term(command: &Command) -> Option<(&'static str, Range<usize>)> {
     let Command::Other(text) = command else { return None };
-    let mut lexer = Lexer::new(text.as_str(), false);
-    let mut tokens =
-        std::iter::from_fn(|| lexer.next_token().ok().filter(|it| it.kind != TokenKind::End));
+    let mut tokens = tokens(text.as_str());
     let first = tokens
         .nth(2)
         .filter(|it| command.is_optimised() && it.kind == TokenKind::LeftParenthesis)?;

@@ -12,7 +12,7 @@ use crate::smtlib::parser::{ParseOptions, parse_keeping};
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::signature::table;
 use crate::smtlib::symbol::Symbol;
-use crate::smtlib::term::{Head, TermId};
+use crate::smtlib::term::Head;
 use msf_support::random::{choose_front, mix, rng_for};
 
 /// Commands whose words are a solver's own, even if the script declares the same ones.
@@ -46,8 +46,7 @@ fn renamed_text(script: &Script, number: u32) -> Option<String> {
     let (mut depth, mut command, mut previous) = (0_usize, "", "");
     loop {
         let token = lexer.next_token().ok()?;
-        let place = token.start as usize..token.end as usize;
-        let word = text[place.clone()].trim_matches('|');
+        let word = text[token.bytes()].trim_matches('|');
         match token.kind {
             TokenKind::End => break,
             TokenKind::LeftParenthesis => depth += 1,
@@ -62,7 +61,7 @@ fn renamed_text(script: &Script, number: u32) -> Option<String> {
                 if let Some(constructor) = word.strip_prefix("is-") {
                     names.remove(constructor);
                 }
-                words.push((place, word));
+                words.push((token.bytes(), word));
             }
             _ => {}
         }
@@ -84,16 +83,7 @@ pub fn new_name(name: &str, number: u32) -> String {
 
 /// The names that a renaming may change, in the order of the script.
 pub fn names_in(script: &Script) -> impl Iterator<Item = Symbol> {
-    script.commands.iter().flat_map(names_of)
-}
-
-fn names_of(command: &Command) -> Vec<Symbol> {
-    match command {
-        Command::Declare(declaration) => vec![declaration.name],
-        Command::Define(definition) => vec![definition.name],
-        Command::DefineRecursive(all) => all.iter().map(|it| it.name).collect(),
-        _ => Vec::new(),
-    }
+    script.commands.iter().flat_map(Command::names)
 }
 
 /// The script with its assertions and its declarations in another order. Order 1 reverses the
@@ -161,7 +151,7 @@ fn introduced_names(command: &Command) -> Vec<Symbol> {
             let words = words_of(*text).skip(1).map(|(_, word)| word);
             words.filter(|word| !table().sort_names().contains(word)).collect()
         }
-        _ => names_of(command),
+        _ => command.names().collect(),
     }
 }
 
@@ -169,7 +159,7 @@ fn introduced_names(command: &Command) -> Vec<Symbol> {
 /// stay before those.
 fn giving_used_names(script: &Script) -> Vec<bool> {
     let (used, mut gives) = (used_symbols(script), Vec::<bool>::with_capacity(script.terms.len()));
-    for parts in (0..script.terms.len() as u32).map(|it| script.terms.parts(TermId(it))) {
+    for parts in script.terms.ids().map(|term| script.terms.parts(term)) {
         let itself = match parts.head {
             Head::Annotation(text) => {
                 name_in(text.as_str()).is_some_and(|name| used.contains(&name))

@@ -3,8 +3,8 @@
 use rustc_hash::FxHashMap;
 
 use super::declarations::{
-    bound_names, declaration_point, declared_names, pattern_variables, renamed_among, taken_names,
-    tidy, untaken_name, words_of,
+    bound_names, declaration_point, declared_names, pattern_variables, renamed_among, take_name,
+    taken_names, tidy, words_of,
 };
 use crate::smtlib::annotation::name_in;
 use crate::smtlib::parser::NamesInText;
@@ -57,8 +57,7 @@ pub fn is_plain_query(script: &Script) -> bool {
 }
 
 fn has_annotation(script: &Script) -> bool {
-    (0..script.terms.len() as u32)
-        .any(|index| matches!(script.terms.head(TermId(index)), Head::Annotation(_)))
+    script.terms.ids().any(|term| matches!(script.terms.head(term), Head::Annotation(_)))
 }
 
 /// The commands that decide the first check, declarations before assertions.
@@ -73,10 +72,8 @@ fn first_question(commands: &[Command]) -> Vec<Command> {
             Command::SetLogic(_)
             | Command::Declare(_)
             | Command::Define(_)
-            | Command::DefineRecursive(_) => {
-                question.push(command.clone());
-            }
-            Command::Assert(_) => question.push(command.clone()),
+            | Command::DefineRecursive(_)
+            | Command::Assert(_) => question.push(command.clone()),
             Command::Other(text) if declares(*text) => question.push(command.clone()),
             Command::Other(text) if ends_question(*text) => break,
             Command::Other(_) | Command::GetValue(_) => {}
@@ -120,22 +117,8 @@ fn ends_question(command: Symbol) -> bool {
 /// Applies `change` to every term that a command holds.
 pub fn change_terms(script: &mut Script, mut change: impl FnMut(&mut Terms, TermId) -> TermId) {
     let Script { commands, terms } = script;
-    for command in commands {
-        match command {
-            Command::Assert(term) => *term = change(terms, *term),
-            Command::Define(definition) => definition.body = change(terms, definition.body),
-            Command::DefineRecursive(list) => {
-                for definition in list {
-                    definition.body = change(terms, definition.body);
-                }
-            }
-            Command::CheckSatAssuming(list) | Command::GetValue(list) => {
-                for term in list {
-                    *term = change(terms, *term);
-                }
-            }
-            _ => {}
-        }
+    for term in commands.iter_mut().flat_map(Command::terms_mut) {
+        *term = change(terms, *term);
     }
 }
 
@@ -164,13 +147,9 @@ pub(super) fn separate_bound_names(script: &mut Script) {
     if names.is_empty() {
         return;
     }
-    let mut fresh: FxHashMap<Symbol, Symbol> = FxHashMap::default();
     let mut taken = taken_names(script);
-    for name in names {
-        let new = untaken_name(|candidate| taken.contains(&candidate));
-        taken.insert(new);
-        fresh.insert(name, new);
-    }
+    let fresh: FxHashMap<Symbol, Symbol> =
+        names.into_iter().map(|name| (name, take_name(&mut taken))).collect();
     let rename = |name: Symbol| fresh.get(&name).copied().unwrap_or(name);
     change_terms(script, |terms, root| {
         rewrite(terms, root, |terms, parts| {

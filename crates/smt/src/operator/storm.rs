@@ -12,9 +12,7 @@ use rustc_hash::FxHashSet;
 
 use super::normal::{Opening, opened};
 use crate::smtlib::script::{Command, Script};
-use crate::smtlib::signature::{Op, table};
 use crate::smtlib::sort::Sort;
-use crate::smtlib::term::TermId;
 use msf_support::random::{FuzzRng, chance};
 
 pub use pool::{Formula, Pools, depth, has_fragments};
@@ -87,27 +85,6 @@ pub fn prepared(seed: &Script) -> Option<Script> {
     Some(script)
 }
 
-/// The connectives that formulas are constructed with.
-#[derive(Clone, Copy, Debug)]
-struct Connectives {
-    and: Op,
-    not: Op,
-}
-
-impl Connectives {
-    fn of_the_table() -> Option<Self> {
-        Some(Connectives { and: table().canonical("and")?, not: table().canonical("not")? })
-    }
-
-    fn negated(self, script: &mut Script, term: TermId) -> TermId {
-        script.terms.apply(self.not, &[term], Sort::BOOL)
-    }
-
-    fn conjoined(self, script: &mut Script, one: TermId, other: TermId) -> TermId {
-        script.terms.apply(self.and, &[one, other], Sort::BOOL)
-    }
-}
-
 impl Pools {
     /// Phase 3: a script of formulas of the pools, each asserted as it is if it holds, else
     /// negated, so that the assignment satisfies it. An incremental one asks several times, among
@@ -127,8 +104,11 @@ impl Pools {
                 levels = levels - popped + 1;
             }
             let formula = self.draw(rng);
-            let term =
-                if formula.holds { formula.term } else { self.negated(&mut script, formula.term) };
+            let term = if formula.holds {
+                formula.term
+            } else {
+                script.terms.apply(self.not, &[formula.term], Sort::BOOL)
+            };
             script.commands.push(Command::Assert(term));
         }
         script.commands.push(Command::CheckSat);

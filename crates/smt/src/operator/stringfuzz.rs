@@ -15,15 +15,15 @@ mod translate;
 mod unprintable;
 mod walk;
 
-pub use add::Add;
+pub use add::ADD;
 pub use fuzz::Fuzz;
 pub use graft::Graft;
 pub use multiply::Multiply;
-pub use pop::Pop;
-pub use reverse::Reverse;
-pub use rotate::Rotate;
+pub use pop::POP;
+pub use reverse::REVERSE;
+pub use rotate::ROTATE;
 pub use translate::Translate;
-pub use unprintable::Unprintable;
+pub use unprintable::UNPRINTABLE;
 
 use super::mutation::{MUTATORS, Mutator};
 
@@ -75,8 +75,8 @@ pub const WITH_TRANSFORMERS: [&dyn Mutator; 13] = {
         &Fuzz { re_range: false },
         &Graft { str_to_re: false },
         &DOUBLE,
-        &Reverse,
-        &Rotate,
+        &REVERSE,
+        &ROTATE,
         &Translate { integers: false, re_range: false },
     ]
 };
@@ -85,10 +85,10 @@ pub const WITH_TRANSFORMERS: [&dyn Mutator; 13] = {
 /// and `graft` leave a script as it is, and only `add` and `pop` do anything; here they are the
 /// transformers of these names.
 pub const STRINGBREAK: [&dyn Mutator; 4] =
-    [&Fuzz { re_range: false }, &Graft { str_to_re: false }, &Add, &Pop];
+    [&Fuzz { re_range: false }, &Graft { str_to_re: false }, &ADD, &POP];
 
 /// The two of those that do anything in the published `stringbreak`.
-pub const ADD_AND_POP: [&dyn Mutator; 2] = [&Add, &Pop];
+pub const ADD_AND_POP: [&dyn Mutator; 2] = [&ADD, &POP];
 
 /// The names of the transformers, in the order of [`transformers`].
 pub const NAMES: [&str; 7] =
@@ -101,10 +101,10 @@ pub fn transformers(options: &Options) -> [Box<dyn Mutator>; NAMES.len()] {
         Box::new(Fuzz { re_range }),
         Box::new(Graft { str_to_re }),
         Box::new(Multiply { factor, most: u32::MAX }),
-        Box::new(Reverse),
-        Box::new(Rotate),
+        Box::new(REVERSE),
+        Box::new(ROTATE),
         Box::new(Translate { integers, re_range }),
-        Box::new(Unprintable),
+        Box::new(UNPRINTABLE),
     ]
 }
 

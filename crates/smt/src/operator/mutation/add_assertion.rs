@@ -1,6 +1,6 @@
 //! Add assertion: a random one over the variables that are there.
 
-use super::{MutationResult, Mutator};
+use super::Named;
 use crate::generator::Scope;
 use crate::operator::{Context, declarations};
 use crate::smtlib::script::{Command, Script};
@@ -8,24 +8,10 @@ use msf_support::random::FuzzRng;
 
 /// "We add a random assertion. When adding an assertion, we need to check the validity of the
 /// variables": the assertion uses declared variables only, and at least one.
-#[derive(Clone, Copy, Debug)]
-pub struct AddAssertion;
-
-impl Mutator for AddAssertion {
-    fn name(&self) -> &'static str {
-        "add-assertion"
-    }
-
-    fn mutate(
-        &self,
-        script: &mut Script,
-        rng: &mut FuzzRng,
-        context: &Context<'_>,
-    ) -> MutationResult {
-        let scope = Scope::of(script);
-        add_assertion(script, &scope, rng, context)
-    }
-}
+pub const ADD_ASSERTION: Named = Named("add-assertion", |script, rng, context| {
+    let scope = Scope::of(script);
+    add_assertion(script, &scope, rng, context)
+});
 
 /// Adds a random assertion over the variables of `scope`, if it has any.
 pub(crate) fn add_assertion(
@@ -33,11 +19,11 @@ pub(crate) fn add_assertion(
     scope: &Scope,
     rng: &mut FuzzRng,
     context: &Context<'_>,
-) -> MutationResult {
+) -> Option<()> {
     if scope.is_empty() {
-        return MutationResult::Skipped;
+        return None;
     }
     let assertion = context.grammar.assertion(&mut script.terms, scope, rng);
     script.commands.insert(declarations::assertion_point(script), Command::Assert(assertion));
-    MutationResult::Mutated
+    Some(())
 }

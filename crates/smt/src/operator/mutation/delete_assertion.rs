@@ -1,27 +1,13 @@
 //! Delete assertion: any but the last one left.
 
-use super::{MutationResult, Mutator};
-use crate::operator::{Context, declarations};
-use crate::smtlib::script::Script;
-use msf_support::random::{FuzzRng, pick};
+use super::Named;
+use crate::operator::declarations;
+use msf_support::random::pick;
 
 /// "We delete an assertion randomly"; one stays, because a script without assertions asks nothing.
-#[derive(Clone, Copy, Debug)]
-pub struct DeleteAssertion;
-
-impl Mutator for DeleteAssertion {
-    fn name(&self) -> &'static str {
-        "delete-assertion"
-    }
-
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> MutationResult {
-        let assertions = declarations::assertion_indices(script);
-        match pick(rng, &assertions) {
-            Some(&index) if assertions.len() >= 2 => {
-                script.commands.remove(index);
-                MutationResult::Mutated
-            }
-            _ => MutationResult::Skipped,
-        }
-    }
-}
+pub const DELETE_ASSERTION: Named = Named("delete-assertion", |script, rng, _| {
+    let assertions = declarations::assertion_indices(script);
+    let &index = pick(rng, &assertions).filter(|_| assertions.len() >= 2)?;
+    script.commands.remove(index);
+    Some(())
+});

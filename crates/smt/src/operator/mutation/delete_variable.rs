@@ -2,78 +2,49 @@
 
 use rustc_hash::FxHashSet;
 
-use super::{MutationResult, Mutator};
-use crate::operator::{Context, declarations};
+use super::Named;
+use crate::operator::declarations;
 use crate::smtlib::script::{Command, Script};
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, TermId};
-use msf_support::random::{FuzzRng, pick};
+use msf_support::random::pick;
 
 /// "We delete a variable and replace the place where the variable is used in the assert statement
 /// with other variables"; one of each sort stays.
-#[derive(Clone, Copy, Debug)]
-pub struct DeleteVariable;
-
-impl Mutator for DeleteVariable {
-    fn name(&self) -> &'static str {
-        "delete-variable"
-    }
-
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> MutationResult {
-        let variables = declarations::variables(script);
-        let has_other = |&&(name, sort): &&(_, _)| {
-            variables.iter().any(|&(other, own)| own == sort && other != name)
-        };
-        let pinned = find_pinned(script);
-        let deletable: Vec<_> = variables
-            .iter()
-            .filter(has_other)
-            .filter(|(name, _)| !pinned.contains(name))
-            .copied()
-            .collect();
-        let Some(&(name, sort)) = pick(rng, &deletable) else { return MutationResult::Skipped };
-        let others: Vec<TermId> = variables
-            .iter()
-            .filter(|&&(other, own)| own == sort && other != name)
-            .map(|&(other, _)| script.terms.constant(other, sort))
-            .collect();
-        let deleted = script.terms.constant(name, sort);
-        let Script { commands, terms } = script;
-        // Definitions may be used by several assertions and cannot name a variable that is declared
-        // after them, so the choice for them is the first variable that is declared; assertions
-        // choose each for themselves.
-        let first = others[0];
-        for command in commands.iter_mut() {
-            match command {
-                Command::Assert(root) => {
-                    let Some(&other) = pick(rng, &others) else { return MutationResult::Skipped };
-                    *root = terms.substitute(*root, |_, term| (term == deleted).then_some(other));
-                }
-                Command::Define(definition) => {
-                    definition.body = terms
-                        .substitute(definition.body, |_, term| (term == deleted).then_some(first));
-                }
-                Command::DefineRecursive(list) => {
-                    for definition in list {
-                        definition.body = terms.substitute(definition.body, |_, term| {
-                            (term == deleted).then_some(first)
-                        });
-                    }
-                }
-                Command::CheckSatAssuming(list) | Command::GetValue(list) => {
-                    for term in list {
-                        *term =
-                            terms.substitute(*term, |_, inner| (inner == deleted).then_some(first));
-                    }
-                }
-                _ => {}
-            }
+pub const DELETE_VARIABLE: Named = Named("delete-variable", |script, rng, _| {
+    let variables = declarations::variables(script);
+    let has_other = |&&(name, sort): &&(_, _)| {
+        variables.iter().any(|&(other, own)| own == sort && other != name)
+    };
+    let pinned = find_pinned(script);
+    let deletable: Vec<_> = variables
+        .iter()
+        .filter(has_other)
+        .filter(|(name, _)| !pinned.contains(name))
+        .copied()
+        .collect();
+    let &(name, sort) = pick(rng, &deletable)?;
+    let others: Vec<TermId> = variables
+        .iter()
+        .filter(|&&(other, own)| own == sort && other != name)
+        .map(|&(other, _)| script.terms.constant(other, sort))
+        .collect();
+    let deleted = script.terms.constant(name, sort);
+    let Script { commands, terms } = script;
+    // Definitions may be used by several assertions and cannot name a variable that is declared
+    // after them, so the choice for them is the first variable that is declared; assertions
+    // choose each for themselves.
+    for command in commands.iter_mut() {
+        let is_assertion = matches!(command, Command::Assert(_));
+        let other = if is_assertion { *pick(rng, &others)? } else { others[0] };
+        for root in command.terms_mut() {
+            *root = terms.substitute(*root, |_, term| (term == deleted).then_some(other));
         }
-        commands.retain(|command| !matches!(command, Command::Declare(each) if each.name == name));
-        hoist_declarations(commands);
-        MutationResult::Mutated
     }
-}
+    commands.retain(|command| !matches!(command, Command::Declare(each) if each.name == name));
+    hoist_declarations(commands);
+    Some(())
+});
 
 /// The names whose uses we cannot all replace: those in text that is kept as it is written, such as
 /// `(as x Int)`, and those with overloads.

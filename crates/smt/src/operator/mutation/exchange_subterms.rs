@@ -1,7 +1,6 @@
 //! Exchange the same node: two subterms of one sort change places.
 
-use super::{MutationResult, Mutator, is_free_place};
-use crate::operator::Context;
+use super::{Named, is_free_place};
 use crate::operator::position::Occurrences;
 use crate::smtlib::script::Script;
 use crate::smtlib::sort::Sort;
@@ -16,22 +15,9 @@ const DRAWS: usize = 16;
 /// positions": identical in sort, as Fig. 1 shows it (A→B exchanges a numeral with an application
 /// of `str.to.int`, B→C a variable with a literal). The two are different and disjoint, anywhere in
 /// the assertions, and no bound variable leaves its scope.
-#[derive(Clone, Copy, Debug)]
-pub struct ExchangeSubterms;
-
-impl Mutator for ExchangeSubterms {
-    fn name(&self) -> &'static str {
-        "exchange-subterms"
-    }
-
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> MutationResult {
-        if exchange(script, is_movable, is_movable, is_free_place, rng) {
-            MutationResult::Mutated
-        } else {
-            MutationResult::Skipped
-        }
-    }
-}
+pub const EXCHANGE_SUBTERMS: Named = Named("exchange-subterms", |script, rng, _| {
+    exchange(script, is_movable, is_movable, is_free_place, rng).then_some(())
+});
 
 /// Exchanges a subterm that `one` selects with another of its sort that `other` selects, in places
 /// that `enter` does not refuse; `false` if no two were found that are different and disjoint.

@@ -1,10 +1,8 @@
 //! Fuzz numbers and characters: a few literals change.
 
-use super::{MutationResult, Mutator, is_free_place, takes_literals};
+use super::{Named, is_free_place, takes_literals};
 use crate::generator::fuzz_character;
-use crate::operator::Context;
 use crate::operator::position::Occurrences;
-use crate::smtlib::script::Script;
 use crate::smtlib::signature::table;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::{Head, LiteralKind, TermId, Terms};
@@ -17,33 +15,17 @@ const ANOTHER: f64 = 0.5;
 /// one half of the time, and so on. A numeral n becomes one of 0 to 2n and each character of a
 /// string is replaced, kept, doubled by another or deleted, as in `StringFuzz`; bounds of
 /// `re.range` stay in order; indices of operators count as numbers.
-#[derive(Clone, Copy, Debug)]
-pub struct FuzzLiterals;
-
-impl Mutator for FuzzLiterals {
-    fn name(&self) -> &'static str {
-        "fuzz-literals"
-    }
-
-    fn mutate(
-        &self,
-        script: &mut Script,
-        rng: &mut FuzzRng,
-        context: &Context<'_>,
-    ) -> MutationResult {
-        loop {
-            let literals = Occurrences::new(script, holds_literal, is_free_place);
-            let Some((position, term)) = literals.draw(script, is_free_place, rng) else {
-                return MutationResult::Skipped;
-            };
-            let changed = fuzz(&mut script.terms, term, context.grammar.largest_numeral(), rng);
-            position.replace(script, changed);
-            if !chance(rng, ANOTHER) {
-                return MutationResult::Mutated;
-            }
+pub const FUZZ_LITERALS: Named = Named("fuzz-literals", |script, rng, context| {
+    loop {
+        let literals = Occurrences::new(script, holds_literal, is_free_place);
+        let (position, term) = literals.draw(script, is_free_place, rng)?;
+        let changed = fuzz(&mut script.terms, term, context.grammar.largest_numeral(), rng);
+        position.replace(script, changed);
+        if !chance(rng, ANOTHER) {
+            return Some(());
         }
     }
-}
+});
 
 /// Whether a term is a literal, or an operator with literals of its own: indices, or arguments that
 /// must be literals.

@@ -59,24 +59,24 @@ fn the_steps_of_figure_1_are_mutations() {
         r#"(> (str.indexof "ab1c1" t n) (str.to.int s))"#,
     ]);
     let d = asserting(&[r#"(> (str.indexof "ab1c1" t n) (str.to.int s))"#]);
-    assert_reaches(&a, &ExchangeSubterms, &b);
-    assert_reaches(&b, &ExchangeSubterms, &c);
-    assert_reaches(&c, &DeleteAssertion, &d);
+    assert_reaches(&a, &EXCHANGE_SUBTERMS, &b);
+    assert_reaches(&b, &EXCHANGE_SUBTERMS, &c);
+    assert_reaches(&c, &DELETE_ASSERTION, &d);
 }
 
 #[test]
 fn the_last_assertion_stays() {
     let one = asserting(&["(= s t)"]);
-    assert!(reachable(&one, &DeleteAssertion).is_empty());
+    assert!(reachable(&one, &DELETE_ASSERTION).is_empty());
 }
 
 #[test]
 fn a_variable_is_deleted_only_if_its_sort_has_another() {
     let alone = asserting(&["(= (str.len s) n)"]);
-    assert!(reachable(&alone, &DeleteVariable).is_empty());
+    assert!(reachable(&alone, &DELETE_VARIABLE).is_empty());
     let two = asserting(&["(= (str.len s) n)", "(str.prefixof s t)"]);
     let merged = asserting(&["(= (str.len s) n)", "(str.prefixof s s)"]);
-    let found = reachable(&two, &DeleteVariable);
+    let found = reachable(&two, &DELETE_VARIABLE);
     assert_eq!(found.len(), 1);
     assert_eq!(canonical_hash(&found[0]), canonical_hash(&merged));
 }
@@ -84,7 +84,7 @@ fn a_variable_is_deleted_only_if_its_sort_has_another() {
 #[test]
 fn a_new_variable_comes_with_an_assertion_that_uses_it() {
     let before = asserting(&["(= s t)"]);
-    for mutant in reachable(&before, &NewVariable) {
+    for mutant in reachable(&before, &NEW_VARIABLE) {
         assert_eq!(mutant.assertions().count(), 2);
         assert_eq!(mutant.declarations().count(), 3, "{}", text(&mutant));
     }
@@ -93,7 +93,7 @@ fn a_new_variable_comes_with_an_assertion_that_uses_it() {
 #[test]
 fn an_added_assertion_uses_declared_variables() {
     let before = asserting(&["(= s t)"]);
-    let found = reachable(&before, &AddAssertion);
+    let found = reachable(&before, &ADD_ASSERTION);
     assert!(found.len() > 100);
     for mutant in found {
         assert_eq!(mutant.assertions().count(), 2);
@@ -105,11 +105,11 @@ fn an_added_assertion_uses_declared_variables() {
 fn operators_give_way_to_those_of_the_same_signature() {
     let before = asserting(&["(str.prefixof s t)"]);
     for other in ["str.suffixof", "str.contains", "str.<", "=", "distinct"] {
-        assert_reaches(&before, &ReplaceOperator, &asserting(&[&format!("({other} s t)")]));
+        assert_reaches(&before, &REPLACE_OPERATOR, &asserting(&[&format!("({other} s t)")]));
     }
     let before = asserting(&["(= (str.len s) 1)"]);
-    assert_reaches(&before, &ReplaceOperator, &asserting(&["(= (str.to.int s) 1)"]));
-    assert_reaches(&before, &ReplaceOperator, &asserting(&["(>= (str.len s) 1)"]));
+    assert_reaches(&before, &REPLACE_OPERATOR, &asserting(&["(= (str.to.int s) 1)"]));
+    assert_reaches(&before, &REPLACE_OPERATOR, &asserting(&["(>= (str.len s) 1)"]));
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn literals_change_and_nothing_else() {
     let before = asserting(&[
         r#"(str.in.re s (re.++ (re.range "b" "d") ((_ re.loop 1 2) (str.to.re "xy"))))"#,
     ]);
-    let found = reachable(&before, &FuzzLiterals);
+    let found = reachable(&before, &FUZZ_LITERALS);
     assert!(found.iter().any(|mutant| !text(mutant).contains("(re.range \"b\" \"d\")")));
     assert!(found.iter().any(|mutant| !text(mutant).contains(" 1 2)")));
     assert!(found.iter().any(|mutant| !text(mutant).contains("\"xy\"")));
@@ -136,7 +136,7 @@ fn bound_variables_stay_in_their_scope() {
         "(set-logic QF_S)(declare-fun s () String)(declare-fun n () Int)\
          (assert (let ((x (str.len s))) (< x (+ x n))))(assert (= n 5))(check-sat)",
     );
-    for mutant in reachable(&before, &ExchangeSubterms) {
+    for mutant in reachable(&before, &EXCHANGE_SUBTERMS) {
         // Reading checks scopes and sorts.
         assert_eq!(script(&text(&mutant)), mutant);
     }

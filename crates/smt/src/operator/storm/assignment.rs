@@ -16,7 +16,7 @@ use crate::smtlib::script::Script;
 use crate::smtlib::signature::table;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
-use crate::smtlib::term::{Head, TermId};
+use crate::smtlib::term::Head;
 use msf_support::random::{FuzzRng, below, between, chance};
 
 /// Elements of each uninterpreted sort.
@@ -43,8 +43,7 @@ impl<'a> Assignments<'a> {
         let nothing = Interpretation::new();
         let mut evaluator = Evaluator::new(seed, &nothing);
         let mut literals: FxHashMap<Sort, Vec<Value>> = FxHashMap::default();
-        for index in 0..seed.terms.len() as u32 {
-            let term = TermId(index);
+        for term in seed.terms.ids() {
             if matches!(seed.terms.head(term), Head::Literal(_))
                 && let Ok(value) = evaluator.value(term)
             {
@@ -179,13 +178,12 @@ impl<'a> Assignments<'a> {
 
 /// A string: a literal of the seed, several, a part of one, or random letters of theirs.
 fn text(known: &[Value], rng: &mut FuzzRng) -> Arc<[u32]> {
-    let texts: Vec<&[u32]> = known
+    let texts = known
         .iter()
-        .filter_map(|value| if let Value::String(text) = value { Some(&text[..]) } else { None })
-        .collect();
+        .filter_map(|value| if let Value::String(text) = value { Some(&text[..]) } else { None });
     // To old solvers there are no others, and what holds for one of those may be false to them.
     let texts: Vec<&[u32]> =
-        texts.into_iter().filter(|text| text.iter().all(|&letter| letter <= 0xFF)).collect();
+        texts.filter(|text| text.iter().all(|&letter| letter <= 0xFF)).collect();
     let letter = |rng: &mut FuzzRng| match texts.get(below(rng, texts.len() + 1)) {
         Some(text) if !text.is_empty() => text[below(rng, text.len())],
         _ => u32::from(LETTERS[below(rng, LETTERS.len())]),

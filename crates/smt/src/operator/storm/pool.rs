@@ -3,11 +3,12 @@
 
 use rustc_hash::FxHashSet;
 
-use super::{Bounds, CONJUNCTIONS, Connectives, FROM_INITIAL, constructed_for};
+use super::{Bounds, CONJUNCTIONS, FROM_INITIAL, constructed_for};
 use crate::semantics::evaluate::{Evaluator, Limits};
 use crate::semantics::interpretation::Interpretation;
 use crate::semantics::value::Value;
 use crate::smtlib::script::Script;
+use crate::smtlib::signature::{Op, table};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::{Head, TermId, Terms};
 use msf_support::random::{FuzzRng, below, chance};
@@ -27,7 +28,9 @@ pub struct Formula {
 #[derive(Clone, Debug)]
 pub struct Pools {
     script: Script,
-    connectives: Connectives,
+    /// The connectives that formulas are constructed with.
+    and: Op,
+    pub(super) not: Op,
     initial: Vec<Formula>,
     constructed: Vec<Formula>,
 }
@@ -50,12 +53,13 @@ impl Pools {
         truth: impl Fn(TermId) -> Option<bool>,
         rng: &mut FuzzRng,
     ) -> Option<Pools> {
-        let connectives = Connectives::of_the_table()?;
+        let and = table().canonical("and")?;
+        let not = table().canonical("not")?;
         let initial = fragments(&seed, bounds.depth, truth);
         if initial.is_empty() {
             return None;
         }
-        let mut pools = Pools { script: seed, connectives, initial, constructed: Vec::new() };
+        let mut pools = Pools { script: seed, and, not, initial, constructed: Vec::new() };
         pools.construct(bounds, rng);
         Some(pools)
     }
@@ -102,10 +106,6 @@ impl Pools {
         pool[below(rng, pool.len())]
     }
 
-    pub(super) fn negated(&self, script: &mut Script, term: TermId) -> TermId {
-        self.connectives.negated(script, term)
-    }
-
     fn construct(&mut self, bounds: Bounds, rng: &mut FuzzRng) {
         let wanted = constructed_for(self.initial.len());
         let mut known: FxHashSet<TermId> = FxHashSet::default();
@@ -118,13 +118,13 @@ impl Pools {
             let formula = if chance(rng, CONJUNCTIONS) {
                 let other = self.draw(rng);
                 Formula {
-                    term: self.connectives.conjoined(&mut self.script, one.term, other.term),
+                    term: self.script.terms.apply(self.and, &[one.term, other.term], Sort::BOOL),
                     holds: one.holds && other.holds,
                     depth: 1 + one.depth.max(other.depth),
                 }
             } else {
                 Formula {
-                    term: self.connectives.negated(&mut self.script, one.term),
+                    term: self.script.terms.apply(self.not, &[one.term], Sort::BOOL),
                     holds: !one.holds,
                     depth: 1 + one.depth,
                 }
@@ -153,19 +153,16 @@ fn fragments(
     truth: impl Fn(TermId) -> Option<bool>,
 ) -> Vec<Formula> {
     let terms = &seed.terms;
-    let mut used = vec![false; terms.len()];
-    terms.mark_used(seed.assertions(), &mut used);
     let (depths, lengths, typed) = (depths(terms), lengths(terms), typed(terms));
-    let formula = |index: usize| {
-        let term = TermId(index as u32);
-        let fits =
-            used[index] && terms.sort(term) == Sort::BOOL && typed[index] && terms.is_closed(term);
+    let formula = |term: TermId| {
+        let index = term.0 as usize;
+        let fits = terms.sort(term) == Sort::BOOL && typed[index] && terms.is_closed(term);
         let (depth, length) = (depths[index], lengths[index]);
         let holds =
             (fits && depth <= most_depth && length <= MOST_LENGTH).then(|| truth(term))??;
         Some(Formula { term, holds, depth })
     };
-    (0..terms.len()).filter_map(formula).collect()
+    terms.subterms(seed.assertions()).filter_map(formula).collect()
 }
 
 /// How deep connectives nest in the assertions of `script`; predicates have depth 0.
@@ -178,8 +175,7 @@ pub fn depth(script: &Script) -> u32 {
 /// it.
 fn depths(terms: &Terms) -> Vec<u32> {
     let mut depths: Vec<u32> = Vec::with_capacity(terms.len());
-    for index in 0..terms.len() as u32 {
-        let term = TermId(index);
+    for term in terms.ids() {
         let inside =
             terms.arguments(term).iter().filter(|&&argument| terms.sort(argument) == Sort::BOOL);
         let deepest = inside.map(|argument| depths[argument.0 as usize] + 1).max();
@@ -201,8 +197,7 @@ fn lengths(terms: &Terms) -> Vec<u64> {
 /// copies would need.
 fn typed(terms: &Terms) -> Vec<bool> {
     let mut typed: Vec<bool> = Vec::with_capacity(terms.len());
-    for index in 0..terms.len() as u32 {
-        let term = TermId(index);
+    for term in terms.ids() {
         let known =
             terms.sort(term) != Sort::UNKNOWN && !matches!(terms.head(term), Head::Annotation(_));
         typed

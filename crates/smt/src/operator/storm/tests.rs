@@ -5,7 +5,7 @@ use super::*;
 use crate::semantics::evaluate::Evaluator;
 use crate::semantics::interpretation::Interpretation;
 use crate::semantics::value::Value;
-use crate::smtlib::term::{Head, Terms};
+use crate::smtlib::term::{Head, TermId, Terms};
 use msf_support::random::rng_for;
 
 const SEED: &str = "(set-logic QF_UF)\n(set-info :status sat)\n(declare-fun p () Bool)\n\

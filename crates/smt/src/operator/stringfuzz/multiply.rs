@@ -24,7 +24,7 @@ impl Mutator for Multiply {
     }
 
     fn mutate(&self, script: &mut Script, _: &mut FuzzRng, _: &Context<'_>) -> MutationResult {
-        change_everywhere(script, |terms, term| match terms.head(term) {
+        let change = change_everywhere(script, |terms, term| match terms.head(term) {
             Head::Literal(LiteralKind::Numeral) => {
                 let digits = product(terms.text(term), self.factor);
                 terms.literal(LiteralKind::Numeral, terms.sort(term), &digits)
@@ -40,7 +40,8 @@ impl Mutator for Multiply {
                 self.multiply_loop(terms, term)
             }
             _ => term,
-        })
+        });
+        MutationResult::of(change)
     }
 }
 

@@ -1,31 +1,19 @@
 //! `rotate`: arguments move between a term and the terms that are its arguments.
 
 use super::walk::change_everywhere;
-use crate::operator::Context;
-use crate::operator::mutation::{MutationResult, Mutator, takes_literals};
-use crate::smtlib::script::Script;
+use crate::operator::mutation::{Named, takes_literals};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::{Head, TermId, Terms};
-use msf_support::random::FuzzRng;
 
 /// A tree rotation, of operators whose arguments all have one sort: in `(f a (g b c))` the
 /// arguments go round one place, to `(f b (g c a))`; in `(f (g b c) a)` likewise, to
 /// `(f (g c a) b)`.
-#[derive(Clone, Copy, Debug)]
-pub struct Rotate;
-
-impl Mutator for Rotate {
-    fn name(&self) -> &'static str {
-        "rotate"
-    }
-
-    fn mutate(&self, script: &mut Script, _: &mut FuzzRng, _: &Context<'_>) -> MutationResult {
-        change_everywhere(script, |terms, term| match uniform_sort(terms, term) {
-            Some(sort) if terms.arguments(term).len() > 1 => rotated(terms, term, sort),
-            _ => term,
-        })
-    }
-}
+pub const ROTATE: Named = Named("rotate", |script, _, _| {
+    change_everywhere(script, |terms, term| match uniform_sort(terms, term) {
+        Some(sort) if terms.arguments(term).len() > 1 => rotated(terms, term, sort),
+        _ => term,
+    })
+});
 
 /// The sort of all arguments of an operator on strings, or on languages.
 fn uniform_sort(terms: &Terms, term: TermId) -> Option<Sort> {

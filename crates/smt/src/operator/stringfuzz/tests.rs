@@ -62,8 +62,8 @@ fn the_table_has_the_names() {
 fn strings_and_concatenations_are_reversed() {
     let before = r#"(str.in.re (str.++ "ab" s "") (re.++ (str.to.re "cd") (re.++ (re.range "a" "b") re.allchar)))"#;
     let after = r#"(str.in.re (str.++ "" s "ba") (re.++ (re.++ re.allchar (re.range "a" "b")) (str.to.re "dc")))"#;
-    assert_eq!(transformed(&Reverse, before, 0), after);
-    assert_eq!(transformed(&Reverse, after, 0), before);
+    assert_eq!(transformed(&REVERSE, before, 0), after);
+    assert_eq!(transformed(&REVERSE, after, 0), before);
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn arguments_go_round() {
         (r"(= (str.++ s t) (str.at s 1))", r"(= (str.++ s t) (str.at s 1))"),
     ];
     for (before, after) in cases {
-        assert_eq!(transformed(&Rotate, before, 0), after);
+        assert_eq!(transformed(&ROTATE, before, 0), after);
     }
 }
 
@@ -176,7 +176,7 @@ fn unprintable_characters_stand_each_for_one() {
     let all: String = (' '..='~').filter(|each| !['"', '\\'].contains(each)).collect();
     let before = format!(r#"(= s "{all}\x09\x0b\xff" (str.++ "aa" t))"#);
     for slot in 0..20 {
-        let after = characters(&transformed(&Unprintable, &before, slot));
+        let after = characters(&transformed(&UNPRINTABLE, &before, slot));
         let before = characters(&before);
         assert_eq!(after.len(), before.len());
         let pairs: std::collections::BTreeSet<(u32, u32)> =
@@ -193,7 +193,7 @@ fn unprintable_characters_stand_each_for_one() {
         );
         assert!(pairs.contains(&(0xFF, 0xFF)));
     }
-    let few = characters(&transformed(&Unprintable, r#"(= s "abc")"#, 0));
+    let few = characters(&transformed(&UNPRINTABLE, r#"(= s "abc")"#, 0));
     assert!(few.iter().all(|&each| each < 0x20), "{few:?}");
 }
 
@@ -206,7 +206,7 @@ fn bounds_of_ranges_stay_characters_in_order() {
         assert!(transformed(transformer, text, 0).contains(r#"(re.range "a" "c")"#));
     }
     let changing: [&dyn Mutator; 3] =
-        [&Translate { integers: true, re_range: true }, &Unprintable, &Fuzz { re_range: true }];
+        [&Translate { integers: true, re_range: true }, &UNPRINTABLE, &Fuzz { re_range: true }];
     for transformer in changing {
         for slot in 0..50 {
             let script = asserting(&transformed(transformer, text, slot));

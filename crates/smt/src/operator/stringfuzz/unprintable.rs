@@ -2,8 +2,7 @@
 
 use super::walk::{change_everywhere, with_bounds};
 use crate::generator::text_characters;
-use crate::operator::Context;
-use crate::operator::mutation::{MutationResult, Mutator, takes_literals};
+use crate::operator::mutation::{Named, takes_literals};
 use crate::smtlib::script::Script;
 use crate::smtlib::term::{Head, LiteralKind, TermId};
 use msf_support::random::{FuzzRng, choose_front};
@@ -18,27 +17,18 @@ const CONTROLS: [u32; 29] = [
 /// that cannot: a control character, or a byte beyond ASCII where there are more characters than
 /// those. Different ones stay different (in `StringFuzz` they may become one), so that equal
 /// strings are those that were. Bounds of `re.range` are replaced and put in order.
-#[derive(Clone, Copy, Debug)]
-pub struct Unprintable;
-
-impl Mutator for Unprintable {
-    fn name(&self) -> &'static str {
-        "unprintable"
-    }
-
-    fn mutate(&self, script: &mut Script, rng: &mut FuzzRng, _: &Context<'_>) -> MutationResult {
-        let map = character_map(script, rng);
-        let mapped = |character: u32| map.get(character as usize).copied().unwrap_or(character);
-        change_everywhere(script, |terms, term| match terms.head(term) {
-            Head::Literal(LiteralKind::String) => {
-                let text: Vec<u32> = terms.text(term).iter().copied().map(mapped).collect();
-                terms.string(&text)
-            }
-            Head::Operator(op) if takes_literals(op) => with_bounds(terms, term, mapped),
-            _ => term,
-        })
-    }
-}
+pub const UNPRINTABLE: Named = Named("unprintable", |script, rng, _| {
+    let map = character_map(script, rng);
+    let mapped = |character: u32| map.get(character as usize).copied().unwrap_or(character);
+    change_everywhere(script, |terms, term| match terms.head(term) {
+        Head::Literal(LiteralKind::String) => {
+            let text: Vec<u32> = terms.text(term).iter().copied().map(mapped).collect();
+            terms.string(&text)
+        }
+        Head::Operator(op) if takes_literals(op) => with_bounds(terms, term, mapped),
+        _ => term,
+    })
+});
 
 /// For each character below 128, what stands for it: another only if it occurs in a literal of the
 /// script.

@@ -95,35 +95,29 @@ pub struct Chain<'a> {
     expressions: Expressions,
     applications: Applications<'a>,
     alternatives: Alternatives<'a>,
-    /// What the seed's logic admits, while the script sets it.
+    /// What the seed's logic admits, while the script sets it. A mutant that leaves that sets
+    /// `ALL`, and so do those after it.
     logic: Option<&'a Fragment>,
     has_binders: bool,
     reading: ReadBack,
 }
 
 impl<'a> Chain<'a> {
-    /// A chain that begins with `seed`, whose bound variables must have names of their own
+    /// A chain that begins with a seed, whose bound variables must have names of their own
     /// ([`Seed::of`]).
-    pub fn new(seed: Script, fragment: &'a Fragment, settings: &'a Settings) -> Self {
-        let reading = ReadBack::of(&seed);
-        Chain::with_reading(seed, fragment, settings, reading)
-    }
-
-    fn with_reading(
-        seed: Script,
+    fn new(
+        mut script: Script,
         fragment: &'a Fragment,
         settings: &'a Settings,
         reading: ReadBack,
     ) -> Self {
-        let mut script = seed;
         let mut expressions = Expressions::of(&script);
         if settings.neighbours {
             expressions.add_neighbours(&mut script);
         }
         let applications = Applications::of(&script, settings.operators.as_ref());
         let terms = &script.terms;
-        let has_binders =
-            (0..terms.len() as u32).any(|index| !terms.parts(TermId(index)).binders.is_empty());
+        let has_binders = terms.ids().any(|term| !terms.parts(term).binders.is_empty());
         Chain {
             fragment,
             settings,
@@ -136,14 +130,6 @@ impl<'a> Chain<'a> {
             has_binders,
             reading,
         }
-    }
-
-    /// The chain of a script that sets a logic: a mutant that leaves what `logic` admits sets
-    /// `ALL`, and so do those after it.
-    #[must_use]
-    pub fn in_logic(mut self, logic: &'a Fragment) -> Self {
-        self.logic = Some(logic);
-        self
     }
 
     /// The script as it is.
@@ -336,7 +322,9 @@ impl Mutator for TypeAware {
         rng: &mut FuzzRng,
         context: &Context<'_>,
     ) -> MutationResult {
-        let mut chain = Chain::new(std::mem::take(script), context.fragment, &self.settings);
+        let reading = ReadBack::of(script);
+        let mut chain =
+            Chain::new(std::mem::take(script), context.fragment, &self.settings, reading);
         let has_mutated = chain.step(rng);
         *script = chain.script;
         if has_mutated { MutationResult::Mutated } else { MutationResult::Skipped }

@@ -30,8 +30,9 @@ impl Expressions {
         for (term, kind) in literals {
             let sort = script.terms.sort(term);
             let near = match kind {
-                LiteralKind::Numeral => near_numeral(script, term, sort),
-                LiteralKind::Decimal => near_decimal(script, term, sort),
+                LiteralKind::Numeral | LiteralKind::Decimal => {
+                    near_number(script, term, sort, kind)
+                }
                 LiteralKind::String => near_string(script, term),
                 LiteralKind::Binary => near_bits(script, term, sort, kind, 2),
                 LiteralKind::Hexadecimal => near_bits(script, term, sort, kind, 16),
@@ -46,34 +47,18 @@ impl Expressions {
     }
 }
 
-/// A literal of decimal digits, with what follows them.
-fn digits(script: &mut Script, kind: LiteralKind, sort: Sort, value: u64, tail: &[u32]) -> TermId {
-    let text: Vec<u32> =
-        value.to_string().bytes().map(u32::from).chain(tail.iter().copied()).collect();
-    script.terms.literal(kind, sort, &text)
-}
-
-fn near_numeral(script: &mut Script, term: TermId, sort: Sort) -> Vec<TermId> {
-    let Some(value) = script.terms.numeral_value(term) else { return Vec::new() };
-    let near = [value.checked_sub(1), value.checked_add(1)];
-    near.into_iter()
-        .flatten()
-        .map(|value| digits(script, LiteralKind::Numeral, sort, value, &[]))
-        .collect()
-}
-
-fn near_decimal(script: &mut Script, term: TermId, sort: Sort) -> Vec<TermId> {
+fn near_number(script: &mut Script, term: TermId, sort: Sort, kind: LiteralKind) -> Vec<TermId> {
     let text = script.terms.text(term).to_vec();
     let point = text.iter().position(|&it| it == u32::from('.')).unwrap_or(text.len());
     let ten = |value: u64, digit: &u32| {
         value.checked_mul(10)?.checked_add(u64::from(digit.checked_sub(u32::from(b'0'))?))
     };
     let Some(whole) = text[..point].iter().try_fold(0, ten) else { return Vec::new() };
-    let near = [whole.checked_sub(1), whole.checked_add(1)];
-    near.into_iter()
-        .flatten()
-        .map(|it| digits(script, LiteralKind::Decimal, sort, it, &text[point..]))
-        .collect()
+    let literal = |whole: u64| {
+        let digits: Vec<u32> = whole.to_string().bytes().map(u32::from).collect();
+        script.terms.literal(kind, sort, &[&digits[..], &text[point..]].concat())
+    };
+    [whole.checked_sub(1), whole.checked_add(1)].into_iter().flatten().map(literal).collect()
 }
 
 fn near_string(script: &mut Script, term: TermId) -> Vec<TermId> {

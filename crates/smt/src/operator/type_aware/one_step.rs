@@ -78,9 +78,7 @@ impl<'a> OneStep<'a> {
 
         let ways: &[Way] = match way {
             Way::Mixed => &[Way::Opfuzz, Way::Fuzzchick, Way::Typefuzz],
-            Way::Typefuzz => &[Way::Typefuzz],
-            Way::Opfuzz => &[Way::Opfuzz],
-            Way::Fuzzchick => &[Way::Fuzzchick],
+            _ => &[way],
         };
         for &way in ways {
             let script = &all.chain.script;

@@ -65,12 +65,8 @@ impl Seed {
 
     /// A chain of mutations of the seed.
     pub fn chain<'a>(&'a self, settings: &'a Settings) -> Chain<'a> {
-        let chain =
-            Chain::with_reading(self.script.clone(), &self.fragment, settings, self.reading);
-        match &self.logic {
-            Some(logic) => chain.in_logic(logic),
-            None => chain,
-        }
+        let chain = Chain::new(self.script.clone(), &self.fragment, settings, self.reading);
+        Chain { logic: self.logic.as_ref(), ..chain }
     }
 
     /// All mutants that are one step away.

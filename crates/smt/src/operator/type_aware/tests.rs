@@ -25,14 +25,15 @@ fn assertion(script: &Script) -> String {
     script.print().lines().find(|line| line.starts_with("(assert")).unwrap_or_default().to_owned()
 }
 
+/// All mutants that are one step from a seed.
+fn mutants_of(seed: &Seed, settings: &Settings) -> Vec<Script> {
+    let mut all = seed.one_step(settings);
+    (0..all.count()).filter_map(|number| all.mutant(number)).collect()
+}
+
 /// The first assertions of all one-step mutants.
 fn one_step(text: &str, way: Way) -> BTreeSet<String> {
-    let (seed, settings) = (seed(text), Settings::new(way));
-    let mut all = seed.one_step(&settings);
-    (0..all.count())
-        .filter_map(|number| all.mutant(number))
-        .map(|script| assertion(&script))
-        .collect()
+    mutants_of(&seed(text), &Settings::new(way)).iter().map(assertion).collect()
 }
 
 /// How many steps from the seed alone are made until one gives `wanted`.
@@ -122,9 +123,8 @@ fn every_one_step_mutant_is_another_well_sorted_script() {
         let own = seed.script().print();
         let mut settings = Settings::new(Way::Mixed);
         settings.neighbours = true;
-        let mut all = seed.one_step(&settings);
         let mut different = BTreeSet::new();
-        for mutant in (0..all.count()).filter_map(|number| all.mutant(number)) {
+        for mutant in mutants_of(&seed, &settings) {
             let text = mutant.print();
             assert_eq!(Script::read(&text), mutant, "{text}");
             assert_ne!(text, own);
@@ -138,10 +138,8 @@ fn every_one_step_mutant_is_another_well_sorted_script() {
 fn a_mutant_outside_the_logic_of_its_seed_says_so() {
     let linear = "(set-logic QF_LIA)(declare-fun x () Int)(declare-fun y () Int)\
                   (assert (< (* 2 x) (+ y 1)))(check-sat)";
-    let (seed, settings) = (seed(linear), Settings::new(Way::Typefuzz));
-    let mut all = seed.one_step(&settings);
-    let mutants: Vec<String> =
-        (0..all.count()).filter_map(|number| all.mutant(number)).map(|it| it.print()).collect();
+    let mutants = mutants_of(&seed(linear), &Settings::new(Way::Typefuzz));
+    let mutants: Vec<String> = mutants.iter().map(Script::print).collect();
     let is_nonlinear = |text: &&String| text.contains("(* x y)");
     assert!(mutants.iter().filter(is_nonlinear).all(|text| text.starts_with("(set-logic ALL)")));
     assert!(mutants.iter().any(|text| text.contains("(* x y)")));
@@ -152,9 +150,7 @@ fn a_mutant_outside_the_logic_of_its_seed_says_so() {
 fn a_mutant_outside_a_higher_order_logic_stays_higher_order() {
     let text = "(set-logic HO_UF)(declare-fun plus (Int Int) Int)(declare-fun f () (-> Int Int))\
                 (declare-fun x () Int)(assert (< x (+ x x)))(assert (= f (plus 1)))(check-sat)";
-    let (seed, settings) = (seed(text), Settings::new(Way::Opfuzz));
-    let mut all = seed.one_step(&settings);
-    let mutants: Vec<Script> = (0..all.count()).filter_map(|number| all.mutant(number)).collect();
+    let mutants = mutants_of(&seed(text), &Settings::new(Way::Opfuzz));
     assert!(mutants.iter().any(|it| it.print().starts_with("(set-logic HO_ALL)")));
     assert!(mutants.iter().all(|it| Script::read(&it.print()) == *it));
 }
@@ -163,10 +159,8 @@ fn a_mutant_outside_a_higher_order_logic_stays_higher_order() {
 fn a_mutant_outside_difference_logic_says_so() {
     let text = "(set-logic QF_IDL)(declare-fun x () Int)(declare-fun y () Int)\
                 (assert (< (- x y) 3))(check-sat)";
-    let (seed, settings) = (seed(text), Settings::new(Way::Typefuzz));
-    let mut all = seed.one_step(&settings);
-    let mutants: Vec<String> =
-        (0..all.count()).filter_map(|number| all.mutant(number)).map(|it| it.print()).collect();
+    let mutants = mutants_of(&seed(text), &Settings::new(Way::Typefuzz));
+    let mutants: Vec<String> = mutants.iter().map(Script::print).collect();
     let of_sums: Vec<&String> = mutants.iter().filter(|text| text.contains("(+ ")).collect();
     assert!(
         !of_sums.is_empty() && of_sums.iter().all(|text| text.starts_with("(set-logic ALL)")),
@@ -185,12 +179,8 @@ fn neighbours_of_literals_are_used_where_they_are_asked_for() {
         "\"ab\"", "\"bc\"", "\"\"", "#b1000", "#b0110", "#b1111", "#b0000", " 6)", " 8)", " 3)",
         "0.5", "3.0",
     ];
-    let all = |settings: &Settings| {
-        let mut all = seed.one_step(settings);
-        (0..all.count())
-            .filter_map(|number| all.mutant(number))
-            .map(|it| it.print())
-            .collect::<String>()
+    let all = |settings: &Settings| -> String {
+        mutants_of(&seed, settings).iter().map(Script::print).collect()
     };
     let plain = all(&settings);
     assert!(literals.iter().all(|literal| !plain.contains(literal)));

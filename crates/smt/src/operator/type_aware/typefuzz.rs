@@ -57,12 +57,6 @@ impl Chain<'_> {
         arguments: &[TermId],
         sort: Sort,
     ) -> Option<TermId> {
-        self.accepted(Parts {
-            head: application.head,
-            sort,
-            arguments,
-            words: indices,
-            binders: &[],
-        })
+        self.accepted(Parts { words: indices, ..Parts::plain(application.head, sort, arguments) })
     }
 }
