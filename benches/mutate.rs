@@ -5,7 +5,7 @@ use divan::counter::ItemsCount;
 
 use msf_smt::generator::{Generator, Parameters, StringGenerator};
 use msf_smt::operator::Context;
-use msf_smt::operator::mutation::{FuzzLiterals, MUTATORS, Mutator, mutate_once};
+use msf_smt::operator::mutation::{FUZZ_LITERALS, MUTATORS, Mutator, mutate_once};
 use msf_smt::operator::storm::assignment::Assignments;
 use msf_smt::operator::storm::{Bounds, Pools, prepared};
 use msf_smt::operator::stringfuzz::{NAMES, Options, transformers};
@@ -68,7 +68,7 @@ fn filter(bencher: Bencher, mutators: &[&dyn Mutator]) {
 
 #[divan::bench]
 fn read_fuzz_print(bencher: Bencher) {
-    filter(bencher, &[&FuzzLiterals]);
+    filter(bencher, &[&FUZZ_LITERALS]);
 }
 
 #[divan::bench]

@@ -28,7 +28,6 @@ fuzz_target!(|bytes: &[u8]| {
             cpu_seconds: 0.0,
             wall_seconds: 0.0,
             peak_memory_bytes: 0,
-            preemptions: 0,
         };
         let answer = Answer::of(&run);
         assert!(answer.detail().len() <= MESSAGE);

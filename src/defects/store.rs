@@ -17,7 +17,6 @@
 //!
 //! No fact names a cause, so a later fact can correct the grouping.
 
-mod across;
 pub(crate) mod analysis;
 mod anonymous;
 mod answers;
@@ -50,7 +49,6 @@ mod state;
 mod task;
 pub(crate) mod views;
 
-pub(crate) use across::{OfRun, across_runs};
 pub(crate) use answers::{AnswerFact, Source, Suspect};
 pub(crate) use avoidance::Avoided;
 pub(crate) use candidates::{Candidate, Folder};

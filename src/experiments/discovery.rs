@@ -192,7 +192,7 @@ mod tests {
     fn lessons_are_paid_for_before_the_generation_that_they_decide() {
         let row = |id: u32, generation: u32, charged: f64| {
             let text = format!("{id},{generation},0,,,,,0,,0,0,,,0,0,,,,true,,9,,,{charged}");
-            let header = <EvaluationRow as msf_support::storage::Row>::COLUMNS.join(",");
+            let header = msf_support::storage::table::columns::<EvaluationRow>().join(",");
             let table = format!("{header}\n{text}\n");
             csv::Reader::from_reader(table.as_bytes()).deserialize().next().unwrap().unwrap()
         };

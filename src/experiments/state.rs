@@ -159,7 +159,7 @@ mod tests {
         )
         .unwrap();
         assert_eq!(phase(), Phase::Measuring);
-        let header = <ResultRow as msf_support::storage::Row>::COLUMNS.join(",");
+        let header = msf_support::storage::table::columns::<ResultRow>().join(",");
         let measured = |rows: &str| {
             std::fs::write(root.join(names::RESULT_SET), format!("{header}\n{rows}")).unwrap();
         };

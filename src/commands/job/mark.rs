@@ -129,7 +129,7 @@ fn find_defect(path: &Path, number: Option<&str>) -> anyhow::Result<PathBuf> {
 
     let found = match PathKind::of(path) {
         PathKind::Folder => {
-            let study = Study::read(&[path.to_owned()], &[])?;
+            let study = Study::read_runs(&[path.to_owned()])?;
             ensure!(
                 !study.runs().any(|it| RunDirectory::is_in_use(&it.root)),
                 "the numbers of {} may change while a night is running: name the defect's folder",

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::{bail, ensure};
 use parking_lot::Mutex;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::commands::job::input::{read, split_script_file, warn_of_escapes, with_query};
 use crate::commands::job::place::new_folder;
@@ -26,7 +26,7 @@ use msf_solvers::solver::profile::SolverSpec;
 use msf_solvers::solver::provision::{Cache, known_profiles};
 use msf_support::duration::parse_duration;
 use msf_support::number::positive;
-use msf_support::storage::{Row, Table, internal_errors, names, write_atomically};
+use msf_support::storage::{Table, internal_errors, names, write_atomically};
 
 // No doc comment: it would replace the description of the subcommand.
 #[derive(Clone, Debug, clap::Args)]
@@ -78,20 +78,15 @@ pub(crate) struct MatrixRequest {
 const RUNS: &str = "runs.csv";
 
 /// A row of that file.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Deserialize)]
 struct RunRow {
     #[serde(rename = "instance")]
     name: String,
     solver: String,
-    result: &'static str,
+    result: String,
     seconds: f64,
     verdict: Verdict,
     detail: String,
-}
-
-impl Row for RunRow {
-    const COLUMNS: &'static [&'static str] =
-        &["instance", "solver", "result", "seconds", "verdict", "detail"];
 }
 
 /// Runs all on all, and writes the table where it is to go: after an interrupt that of what is
@@ -163,7 +158,7 @@ fn measured(
             let row = RunRow {
                 name: name.to_owned(),
                 solver: solver.to_owned(),
-                result,
+                result: result.to_owned(),
                 seconds,
                 verdict,
                 detail,

@@ -69,10 +69,6 @@ pub(crate) struct Function {
 }
 
 impl Function {
-    pub(crate) fn named(name: Option<String>) -> Self {
-        Function { name, hot: BTreeSet::new() }
-    }
-
     pub(super) fn of(stacks: &Stacks) -> Self {
         let hot = list_hot(stacks);
         let innermost = hot.iter().find(|it| it.share >= MOST);

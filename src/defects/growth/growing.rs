@@ -36,11 +36,6 @@ pub(crate) struct Growing {
 }
 
 impl Growing {
-    /// What a report says of one, as far as the grouping needs it.
-    pub(crate) fn in_function(name: Option<&str>, chain: Option<Chain>) -> Self {
-        Growing { function: Function::named(name.map(str::to_owned)), chain, ..Growing::default() }
-    }
-
     /// The function that reports name.
     pub(crate) fn looping_function(&self) -> Option<&str> {
         self.chain.as_ref().map(|it| it.function.as_str()).or(self.function.name.as_deref())

@@ -11,7 +11,7 @@ use super::likeness::Likeness;
 use super::outcome::{Outcome, names as hunt_names};
 use crate::defects::oracle::suspicion::Suspicion;
 use msf_support::storage::rendered::write_if_changed;
-use msf_support::storage::{RecordError, Row, names, read_json, read_rows, table};
+use msf_support::storage::{RecordError, names, read_json, read_rows, table};
 
 /// The table of probable causes, in the folder of a run's hunt.
 pub(crate) const PROBABLE: &str = "probable.csv";
@@ -28,11 +28,6 @@ pub(crate) struct SuspectRow {
     pub target_result: String,
     pub reference_result: String,
     pub class: String,
-}
-
-impl Row for SuspectRow {
-    const COLUMNS: &'static [&'static str] =
-        &["id", "generation", "suspicion", "target_result", "reference_result", "class"];
 }
 
 impl SuspectRow {
@@ -63,15 +58,11 @@ pub(crate) struct Unchecked {
 }
 
 /// A suspect that resembles checked ones.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 struct ProbableRow {
     id: u32,
     /// The finding that it probably repeats; `None` if its model is probably right.
     finding: Option<String>,
-}
-
-impl Row for ProbableRow {
-    const COLUMNS: &'static [&'static str] = &["id", "finding"];
 }
 
 /// What a finding's suspects had in common.

@@ -239,24 +239,6 @@ fn by_operators(pair: &Pair<'_>) -> Ruling {
     }
 }
 
-/// Whether the defects of two runs are one cause. Only their reports are at hand.
-pub(super) fn is_same_across_runs(one: &Signature, other: &Signature) -> bool {
-    if let Some(is_same) = grow_alike(one, other) {
-        return is_same;
-    }
-    if let Some((ours, theirs)) = one.diagnosis.as_ref().zip(other.diagnosis.as_ref())
-        && begin_in_one_build(ours, theirs)
-        && ours.component.is_some()
-        && theirs.component.is_some()
-    {
-        return share_change(one, other);
-    }
-
-    let need_the_same =
-        !one.operators.is_empty() && (needs_all_of(one, other) || needs_all_of(other, one));
-    (need_the_same && !begin_apart(one, other)) || (one.known_limit && other.known_limit)
-}
-
 /// Whether the reduction of one unreduced candidate may attribute the other.
 pub(super) fn may_share_cause(one: &Signature, other: &Signature) -> bool {
     match (&one.diagnosis, &other.diagnosis) {

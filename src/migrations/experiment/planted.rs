@@ -122,7 +122,7 @@ mod tests {
             tables.all[0].records[1][..7],
             ["a", "paper --ladder", "1", "0", "0", "30", "10"]
         );
-        tables.write().unwrap();
+        tables.write(&folder).unwrap();
         assert_eq!(fs::read_to_string(root.join(names::SEARCHES)).unwrap(), page);
         assert_eq!(read(root).unwrap().plan, folder.plan, "tables/ is no arm");
     }

@@ -79,7 +79,7 @@ pub(super) fn is_sampled(row: &EvaluationRow, stride: u32) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use msf_support::storage::Row;
+    use msf_support::storage::table::columns;
 
     #[test]
     fn a_long_table_gives_exact_sums_a_bounded_sample_and_every_row_that_matters() {
@@ -88,7 +88,7 @@ mod tests {
             format!("{id},{},0,generated,,,sat,0.5,{reference},0,0,,,1,1,,,,true,,2,0,,1\n", id / 2)
         };
         let table =
-            EvaluationRow::COLUMNS.join(",") + "\n" + &(0..1000).map(line).collect::<String>();
+            columns::<EvaluationRow>().join(",") + "\n" + &(0..1000).map(line).collect::<String>();
         let rows = csv::Reader::from_reader(table.as_bytes()).into_deserialize();
         let read = Evaluations::of(rows, &BTreeSet::from([999]), 100).expect("rows");
         let Sums { count, target_seconds, solver_seconds, charged_seconds, .. } = read.sums;

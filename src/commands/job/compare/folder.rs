@@ -19,7 +19,7 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Stopped;
 use crate::defects::results::{ScriptFile, list, name_of};
 use crate::report;
-use crate::report::figure::{Columns, Data};
+use crate::report::figure::Data;
 use msf_smt::text::log::find_origin;
 use msf_support::digest::half_of;
 use msf_support::note;
@@ -293,7 +293,8 @@ impl Folder {
 
 fn tabulate(compared: &Compared) -> Data {
     let seconds = |run: &Run| format!("{:.3}", run.seconds());
-    Columns::of(&compared.queries)
+    Data::default()
+        .fill(&compared.queries)
         .store("query", |it| &it.name)
         .store("verdict", |it| it.outcome.verdict)
         .store_some("target_result", |it| Some(it.outcome.runs.as_ref()?.target.cell.result))
