@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::defect::{Defect, defects_in};
-use crate::commands::job::fuzz::{self, Afterwards, Asked, Course, known_texts};
+use crate::commands::job::fuzz::{self, Asked, Course, known_texts};
 use crate::defects::store::import::Scope;
 use crate::fuzzing::config::RunOptions;
 use crate::fuzzing::record::format::Summary;
@@ -170,7 +170,7 @@ impl Fuzzer {
     /// # Errors
     /// A setting is wrong, a solver is missing, or results cannot be written.
     pub fn run(&self, out: impl AsRef<Path>) -> anyhow::Result<Outcome> {
-        self.fuzz(|asked| Course::New(asked.with_defaults(), out.as_ref()))
+        self.fuzz(Course::New(out.as_ref()))
     }
 
     /// Resumes the search in the folder `run`. Only when to stop may differ from how it began.
@@ -178,7 +178,7 @@ impl Fuzzer {
     /// # Errors
     /// As [`run`](Self::run).
     pub fn resume(&self, run: impl AsRef<Path>) -> anyhow::Result<Outcome> {
-        self.fuzz(|asked| Course::Resumed(asked, run.as_ref()))
+        self.fuzz(Course::Resumed(run.as_ref()))
     }
 
     /// Repeats the search in the folder `run` on its recorded evaluations, without solvers, and
@@ -188,39 +188,30 @@ impl Fuzzer {
     /// # Errors
     /// The run cannot be read, has other objectives, or results cannot be written.
     pub fn replay(&self, run: impl AsRef<Path>, out: impl AsRef<Path>) -> anyhow::Result<Outcome> {
-        self.fuzz(|asked| Course::Replayed {
-            root: run.as_ref(),
-            out: out.as_ref(),
-            extensions: asked.extensions,
-        })
+        self.fuzz(Course::Replayed { root: run.as_ref(), out: out.as_ref() })
     }
 
-    fn fuzz<'a>(&'a self, course: impl FnOnce(Asked<'a>) -> Course<'a>) -> anyhow::Result<Outcome> {
+    fn fuzz(&self, course: Course<'_>) -> anyhow::Result<Outcome> {
+        let variant = self.variant.as_deref().map(str::parse).transpose();
         let mut options = RunOptions {
-            variant: self
-                .variant
-                .as_deref()
-                .map(str::parse)
-                .transpose()
-                .map_err(anyhow::Error::msg)?,
+            variant: variant.map_err(anyhow::Error::msg)?,
             known: known_texts(&self.known, Scope::Unrefuted)?,
             added: Some(self.extensions.names()),
             ..self.options.clone()
         };
         options.relative_to(Path::new(""));
-        let profiles = self.profiles.as_deref();
-        let afterwards = Afterwards { triages: true, hunts: true, jobs: self.jobs, profiles };
+
         let asked = Asked {
             options: options.with_small_as_variant()?,
             extensions: self.extensions.clone(),
             known: &self.known,
             scope: Scope::Unrefuted,
-            profiles,
-            jobs: self.jobs.get(),
-            triages: afterwards.triages,
-            hunts: afterwards.hunts,
+            profiles: self.profiles.as_deref(),
+            jobs: self.jobs,
+            triages: true,
+            hunts: true,
         };
-        let fuzzed = fuzz::run(|| Ok(course(asked)), &afterwards, &self.interrupt)?;
+        let fuzzed = fuzz::run(asked, course, &self.interrupt)?;
         Ok(Outcome { defects: defects_in(&fuzzed.root, names::DEFECTS)?, summary: fuzzed.summary })
     }
 }

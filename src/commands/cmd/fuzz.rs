@@ -11,7 +11,7 @@ use clap::builder::{PossibleValue, PossibleValuesParser};
 
 use crate::commands::exit::Status;
 use crate::commands::job::decisions::DecisionsFile;
-use crate::commands::job::fuzz::{self as job, Afterwards, Asked, Course, known_texts};
+use crate::commands::job::fuzz::{self as job, Asked, Course, known_texts};
 use crate::commands::job::place::first_free;
 use crate::defects::oracle::model_search;
 use crate::defects::store::import::Scope;
@@ -306,37 +306,23 @@ impl Arguments {
     }
 
     fn asked(&self) -> anyhow::Result<Asked<'_>> {
-        let file = self.config.as_deref().map(read_options).transpose()?.unwrap_or_default();
         let scope = self.scope();
+        let options = if self.replay.is_some() {
+            RunOptions::default()
+        } else {
+            let file = self.config.as_deref().map(read_options).transpose()?.unwrap_or_default();
+            self.options(scope)?.over_file(file)
+        };
         Ok(Asked {
-            options: self.options(scope)?.over_file(file),
+            options,
             extensions: Extensions::default(),
             known: &self.known,
             scope,
             profiles: self.profiles.as_deref(),
-            jobs: self.jobs().get(),
+            jobs: self.jobs.unwrap_or_else(msf_support::threads::cores),
             triages: !self.no_triage,
             hunts: !self.no_hunt,
         })
-    }
-
-    /// What is to be done; a new record goes to `out`.
-    fn course<'a>(&'a self, out: &'a Path) -> anyhow::Result<Course<'a>> {
-        Ok(match (&self.resume, &self.replay) {
-            (Some(root), _) => Course::Resumed(self.asked()?, root),
-            (None, Some(root)) => Course::Replayed { root, out, extensions: Extensions::default() },
-            (None, None) => Course::New(self.asked()?.with_defaults(), out),
-        })
-    }
-
-    /// What comes after the search.
-    fn afterwards(&self) -> Afterwards<'_> {
-        Afterwards {
-            triages: !self.no_triage,
-            hunts: !self.no_hunt,
-            jobs: self.jobs(),
-            profiles: self.profiles.as_deref(),
-        }
     }
 
     /// A job that fails for regressions must not pass over one that an earlier night had no time to
@@ -347,10 +333,6 @@ impl Arguments {
             None if self.fail_on_regression => Scope::Confirmed,
             None => Scope::Unrefuted,
         }
-    }
-
-    fn jobs(&self) -> NonZeroUsize {
-        self.jobs.unwrap_or_else(msf_support::threads::cores)
     }
 
     /// Adds file and line to an error about a value in `--config`.
@@ -374,8 +356,13 @@ pub(crate) fn run(
     args.decisions.put_in_force()?;
 
     let out = args.out.clone().unwrap_or_else(|| first_free("runs/fuzz"));
-    let fuzzed = job::run(|| args.course(&out), &args.afterwards(), interrupt)
-        .map_err(|error| args.with_line(error))?;
+    let course = match (&args.resume, &args.replay) {
+        (Some(root), _) => Course::Resumed(root),
+        (None, Some(root)) => Course::Replayed { root, out: &out },
+        (None, None) => Course::New(&out),
+    };
+    let fuzzed = args.asked().and_then(|asked| job::run(asked, course, interrupt));
+    let fuzzed = fuzzed.map_err(|error| args.with_line(error))?;
     fuzzed.print(args.json, output).context("cannot write the summary")?;
 
     let is_asked = args.fail_on_defect || args.fail_on_regression;

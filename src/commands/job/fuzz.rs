@@ -17,20 +17,19 @@ use crate::commands::console::Console;
 use crate::commands::gate::Gate;
 use crate::defects::store::import::Scope;
 use crate::fuzzing::record::format::Summary;
-use crate::fuzzing::run::{Extensions, StopReason, Usage};
-pub(crate) use afterwards::Afterwards;
+use crate::fuzzing::run::{StopReason, Usage};
 use msf_solvers::solver::process::Interrupt;
 pub(crate) use start::{Asked, begin, resume};
 
 /// What is to be done.
-#[derive(Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) enum Course<'a> {
     /// A new run, recorded in a folder that does not exist.
-    New(Asked<'a>, &'a Path),
+    New(&'a Path),
     /// The run in this folder goes on.
-    Resumed(Asked<'a>, &'a Path),
+    Resumed(&'a Path),
     /// The search in `root` again on its recorded evaluations, recorded in `out`.
-    Replayed { root: &'a Path, out: &'a Path, extensions: Extensions },
+    Replayed { root: &'a Path, out: &'a Path },
 }
 
 /// A run that has ended, or was interrupted.
@@ -73,37 +72,38 @@ pub(crate) fn scope_of(root: &Path) -> Scope {
 }
 
 /// Runs the search, then what comes after it; a replay is the search alone.
-pub(crate) fn run<'a>(
-    course: impl FnOnce() -> anyhow::Result<Course<'a>>,
-    after: &Afterwards<'_>,
+pub(crate) fn run(
+    mut asked: Asked<'_>,
+    course: Course<'_>,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Fuzzed> {
-    let console = Console::new(after.jobs.get());
-    let ended = course().and_then(|course| {
-        let (root, replayed) = match &course {
-            Course::New(_, root) | Course::Resumed(_, root) => (*root, None),
-            Course::Replayed { root, out, .. } => (*out, Some(*root)),
-        };
-        let report = match course {
-            Course::New(asked, out) => begin(asked, out, interrupt, &console),
-            Course::Resumed(asked, root) => resume(asked, root, interrupt, &console),
-            Course::Replayed { root, out, extensions } => {
-                start::replay(root, out, &extensions, after.jobs.get(), interrupt, &console)
-            }
-        };
-        Ok((report?, root, replayed))
-    });
-    console.close();
-    let (report, root, replayed) = ended?;
-    let (reason, is_replay) = (report.reason, replayed.is_some());
-    let (summary, failures) = if is_replay {
-        (report.summary, aftermath::Failures::default())
-    } else {
-        after.of(root, &report, interrupt)?
+    let console = Console::new(asked.jobs.get());
+    let (report, root, replayed) = match course {
+        Course::New(out) => {
+            // A run that is resumed goes on as it began, so only a new one gets these.
+            asked.options = asked.options.with_defaults();
+            (begin(&asked, out, interrupt, &console), out, None)
+        }
+        Course::Resumed(root) => (resume(&asked, root, interrupt, &console), root, None),
+        Course::Replayed { root, out } => {
+            (start::replay(&asked, root, out, interrupt, &console), out, Some(root))
+        }
     };
-    let is_interrupted = reason == StopReason::Interrupted || interrupt.is_set();
-    let (root, replayed) = (root.to_owned(), replayed.map(Path::to_owned));
-    let usage = console.last_usage();
-    let profiles = after.profiles.map(PathBuf::from);
-    Ok(Fuzzed { summary, root, replayed, is_interrupted, failures, usage, profiles })
+    console.close();
+
+    let report = report?;
+    let reason = report.reason;
+    let (summary, failures) = match replayed {
+        Some(_) => (report.summary, aftermath::Failures::default()),
+        None => asked.finish(root, &report, interrupt)?,
+    };
+    Ok(Fuzzed {
+        summary,
+        root: root.to_owned(),
+        replayed: replayed.map(Path::to_owned),
+        is_interrupted: reason == StopReason::Interrupted || interrupt.is_set(),
+        failures,
+        usage: console.last_usage(),
+        profiles: asked.profiles.map(PathBuf::from),
+    })
 }

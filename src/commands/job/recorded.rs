@@ -45,11 +45,6 @@ pub(crate) fn read_labels(root: &Path) -> anyhow::Result<[String; 2]> {
     Ok([target, environment.label(&config.reference, "reference")?])
 }
 
-/// Adds the operators of the run's theories to the signature table.
-pub(crate) fn load_theories(config: &RunConfig) -> anyhow::Result<()> {
-    super::input::load_theories(&config.theories)
-}
-
 /// Checks that the solver in a role is that of an earlier run, and warns if it has been built again
 /// since.
 ///

@@ -7,8 +7,8 @@ use std::time::Duration;
 use crate::commands::console::Console;
 use crate::commands::job::fuzz::{self, Asked};
 use crate::commands::job::hunt::{self, HuntRequest, SeedFiles};
-use crate::commands::job::input::read_script;
-use crate::commands::job::recorded::{check_same, load_theories, recorded};
+use crate::commands::job::input::{load_theories, read_script};
+use crate::commands::job::recorded::{check_same, recorded};
 use crate::commands::job::solvers::provided;
 use crate::commands::job::triage::{Extent, Given, TriageRequest, causes_of_run, triaged};
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
@@ -43,7 +43,7 @@ impl Jobs for Subcommands<'_> {
         let cache = Cache::locate()?;
         let known = known_profiles(self.profiles, &cache)?;
         let (config, environment) = recorded(root)?;
-        load_theories(&config)?;
+        load_theories(&config.theories)?;
         let solver = |name: &str, role: &str| {
             let solver = find(&SolverSpec::parse(name)?, &known, &cache)?;
             check_same(&environment, role, &solver)?;
@@ -73,15 +73,15 @@ impl Jobs for Subcommands<'_> {
             profiles: self.profiles,
             known: &[],
             scope: Scope::Unrefuted,
-            jobs: threads.get(),
+            jobs: threads,
             triages: false,
             hunts: suspects == Suspects::Checked,
         };
         let console = Console::new(threads.get());
         let report = if RunDirectory::is_begun(root) {
-            fuzz::resume(asked, root, self.interrupt, &console)
+            fuzz::resume(&asked, root, self.interrupt, &console)
         } else {
-            fuzz::begin(asked, root, self.interrupt, &console)
+            fuzz::begin(&asked, root, self.interrupt, &console)
         };
         console.close();
         report.map(drop)

@@ -5,6 +5,7 @@ use std::num::NonZeroUsize;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use super::Asked;
 use super::aftermath::{Failures, recount};
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::triage::{Extent, Given, TriageRequest, triaged};
@@ -29,27 +30,14 @@ const LEAST_HUNT: Duration = Duration::from_mins(1);
 /// With less time than this left, nothing is begun.
 const TOO_LITTLE: Duration = Duration::from_secs(1);
 
-/// What is to come after the search.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Afterwards<'a> {
-    /// Whether what is confirmed is triaged.
-    pub(crate) triages: bool,
-    /// Whether there is a hunt among the suspects.
-    pub(crate) hunts: bool,
-    /// Runs at once.
-    pub(crate) jobs: NonZeroUsize,
-    /// A file with more solver profiles.
-    pub(crate) profiles: Option<&'a Path>,
-}
-
-impl Afterwards<'_> {
+impl Asked<'_> {
     /// Triages and hunts as far as there is time, and completes the summary by what came of it, or
     /// of what an earlier process did.
     ///
     /// # Errors
     /// When a solver is missing, or results cannot be written; those of the run itself are safe
     /// already.
-    pub(super) fn of(
+    pub(super) fn finish(
         &self,
         root: &Path,
         report: &Report,

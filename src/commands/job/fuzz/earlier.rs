@@ -123,14 +123,12 @@ impl Earlier {
 
     fn add(&mut self, part: &Part) -> anyhow::Result<()> {
         match part.kind {
-            PathKind::Hunt => self.add_hunt(&part.path),
-            PathKind::Run => {
-                self.add_run(&part.path)?;
-                part.hunt()?.iter().try_for_each(|hunt| self.add(hunt))
-            }
-            PathKind::Triage => part.hunt()?.iter().try_for_each(|hunt| self.add(hunt)),
-            _ => Ok(()),
+            PathKind::Hunt => return self.add_hunt(&part.path),
+            PathKind::Run => self.add_run(&part.path)?,
+            PathKind::Triage => {}
+            _ => return Ok(()),
         }
+        part.hunt()?.iter().try_for_each(|hunt| self.add(hunt))
     }
 
     fn add_hunt(&mut self, path: &Path) -> anyhow::Result<()> {

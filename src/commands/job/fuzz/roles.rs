@@ -88,9 +88,8 @@ impl Roles {
         };
         let target = get(&config.target)?;
         let reference = get(&config.reference)?;
-        [&target, &reference]
-            .into_iter()
-            .try_for_each(|solver| check_theories(solver, logic_of(config)))?;
+        check_theories(&target, logic_of(config))?;
+        check_theories(&reference, logic_of(config))?;
         let further = further_references(&config.further_references, |name| {
             let solver = get(name)?;
             check_theories(&solver, logic_of(config))?;
@@ -208,21 +207,15 @@ impl Roles {
 
     /// The solvers with the names of their roles.
     fn solvers(&self) -> impl Iterator<Item = (String, &Solver)> {
-        let instrumented =
-            self.instrumented.as_ref().map(|instrumented| ("instrumented", &instrumented.solver));
-        let named = [("target", &self.target), ("reference", &self.reference)]
-            .into_iter()
-            .chain(instrumented);
-        let further =
-            self.further.iter().zip(2..).filter_map(
-                |(reference, number): (_, u32)| match reference {
-                    Reference::Solver(prover) => {
-                        Some((format!("reference-{number}"), prover.solver()))
-                    }
-                    Reference::ModelSearch => None,
-                },
-            );
-        named.map(|(role, solver)| (role.to_owned(), solver)).chain(further)
+        let mut all = vec![("target".to_owned(), &self.target)];
+        all.push(("reference".to_owned(), &self.reference));
+        all.extend(self.instrumented.iter().map(|it| ("instrumented".to_owned(), &it.solver)));
+        for (reference, number) in self.further.iter().zip(2_u32..) {
+            if let Reference::Solver(prover) = reference {
+                all.push((format!("reference-{number}"), prover.solver()));
+            }
+        }
+        all.into_iter()
     }
 
     /// Checks that the solvers are those of an earlier run: measurements of different versions do

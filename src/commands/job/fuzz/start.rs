@@ -1,13 +1,15 @@
 //! One run on this machine's solvers: begun, resumed, or replayed.
 
+use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
 use super::earlier::Earlier;
 use super::roles::Roles;
 use super::seeds;
 use crate::commands::console::Console;
+use crate::commands::job::input::load_theories;
 use crate::commands::job::known::add_known;
-use crate::commands::job::recorded::{load_theories, recorded};
+use crate::commands::job::recorded::recorded;
 use crate::commands::job::solvers::open_explainer;
 use crate::defects::store::import::Scope;
 use crate::defects::store::{Examine, Store};
@@ -45,29 +47,21 @@ pub(crate) struct Asked<'a> {
     /// A file of further solver profiles.
     pub(crate) profiles: Option<&'a Path>,
     /// How many solvers may run at once.
-    pub(crate) jobs: usize,
+    pub(crate) jobs: NonZeroUsize,
     /// Whether the run completes the reports of its defects.
     pub(crate) triages: bool,
     /// Whether it checks its suspect answers.
     pub(crate) hunts: bool,
 }
 
-impl Asked<'_> {
-    /// With the defaults of a user's new run. A run that is resumed goes on as it began.
-    pub(crate) fn with_defaults(self) -> Self {
-        Asked { options: self.options.with_defaults(), ..self }
-    }
-}
-
 /// What a run of any kind works with.
 struct Ground<'a> {
+    asked: &'a Asked<'a>,
     root: &'a Path,
     config: &'a RunConfig,
-    extensions: &'a Extensions,
     lines: &'a LineTable,
     code: Option<&'a CodeMap>,
     seeds: &'a [(String, Script)],
-    jobs: usize,
     interrupt: &'a Interrupt,
     console: &'a Console,
 }
@@ -88,7 +82,7 @@ impl Ground<'_> {
         self.console.title(&title);
         work(Setup {
             config,
-            extensions: self.extensions,
+            extensions: &self.asked.extensions,
             fragment: &fragment,
             fresh: generators.fresh(),
             general: &generators.general,
@@ -101,7 +95,7 @@ impl Ground<'_> {
             breakpoints,
             source,
             similarity: &trace::similarity,
-            pool: &thread_pool(self.jobs)?,
+            pool: &thread_pool(self.asked.jobs.get())?,
             interrupt: self.interrupt,
             monitor: self.console,
         })
@@ -110,15 +104,16 @@ impl Ground<'_> {
 
 /// Begins a run, recorded in `out`.
 pub(crate) fn begin(
-    asked: Asked<'_>,
+    asked: &Asked<'_>,
     out: &Path,
     interrupt: &Interrupt,
     console: &Console,
 ) -> anyhow::Result<Report> {
-    let Asked { options, extensions, known, scope, profiles, jobs, .. } = asked;
-    let mut earlier = Earlier::at(known, scope)?;
-    let mut config =
-        RunConfig::resolve(RunOptions { seed: options.seed.or(earlier.next_seed), ..options })?;
+    let Asked { options, extensions, .. } = asked;
+    let jobs = asked.jobs.get();
+    let mut earlier = Earlier::at(asked.known, asked.scope)?;
+    let seed = options.seed.or(earlier.next_seed);
+    let mut config = RunConfig::resolve(RunOptions { seed, ..options.clone() })?;
     if config.added != extensions.names() {
         console.warn(
             "warning: the configuration names parts that a program had added; this run does \
@@ -126,26 +121,24 @@ pub(crate) fn begin(
         );
         config.added = extensions.names();
     }
-    load_theories(&config)?;
+    load_theories(&config.theories)?;
     // Whatever the user got wrong must not leave a folder in the way of the next try, so that it is
     // made last.
     RunDirectory::check_free(out)?;
     config.check_new()?;
-    let roles = Roles::find(&config, profiles, interrupt)?;
+    let roles = Roles::find(&config, asked.profiles, interrupt)?;
     let set_up = Clock::start();
     complete(&mut config, &roles, console)?;
     let accepted = fragment_of(&config)?;
     extensions.check_generators(&accepted)?;
-    let seeds = config
-        .seeds
-        .as_ref()
-        .map(|folder| seeds::read(folder, &config, &accepted, console))
-        .transpose()?;
-    let mut seeds = seeds.unwrap_or_default();
+    let mut seeds = match &config.seeds {
+        Some(folder) => seeds::read(folder, &config, &accepted, console)?,
+        None => Vec::new(),
+    };
     let (notes, lines, environment) = (roles.notes.clone(), roles.lines(), roles.environment(jobs));
     let mut bench = roles.into_bench(&config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
-    known.iter().try_for_each(|path| add_known(&mut store, path, scope))?;
+    asked.known.iter().try_for_each(|path| add_known(&mut store, path, asked.scope))?;
     let mut answers = Answers::default();
     let (general, code) = bench.prepare(&config, &mut answers, interrupt)?;
     config.screening = config
@@ -153,9 +146,7 @@ pub(crate) fn begin(
         .then(|| bench.calibrated(&config, &general, earlier.small_scripts, interrupt))
         .transpose()?;
     let mut bench = bench.screening(&config, interrupt);
-    if asked.triages {
-        add_explainer(&mut bench, &config, profiles, interrupt)?;
-    }
+    add_explainer(&mut bench, &config, asked, interrupt)?;
     earlier.recheck(&mut store, &bench.session, interrupt)?;
     let outdated = earlier.outdated_patterns(&store)?;
     config.known.retain(|text| !outdated.contains(text));
@@ -176,13 +167,11 @@ pub(crate) fn begin(
     if !known.is_empty() {
         console.say(&format!("known, and not reported: {}", known.join("; ")));
     }
-    let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
+    let (config, lines, seeds) = (&config, &lines, &seeds);
     let code = code.as_ref();
-    let hunts = asked.hunts;
 
-    let ground =
-        Ground { root: out, config, extensions, lines, code, seeds, jobs, interrupt, console };
-    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, hunts), |setup| {
+    let ground = Ground { asked, root: out, config, lines, code, seeds, interrupt, console };
+    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, asked.hunts), |setup| {
         let recorder =
             Recorder::begin(directory, config, &environment, lines, &seeds::texts(seeds))?;
         run_with_candidates(FuzzRun::new(setup, recorder).after(&set_up))
@@ -205,15 +194,15 @@ fn complete(config: &mut RunConfig, roles: &Roles, console: &Console) -> anyhow:
     Ok(())
 }
 
-/// Lets a run that confirms defects also explain them.
+/// Lets a run that confirms and triages defects also explain them.
 fn add_explainer(
     bench: &mut Bench,
     config: &RunConfig,
-    profiles: Option<&Path>,
+    asked: &Asked<'_>,
     interrupt: &Interrupt,
 ) -> anyhow::Result<()> {
-    if config.confirm.enabled {
-        bench.session.explainer = open_explainer(&bench.session, profiles, interrupt)?;
+    if asked.triages && config.confirm.enabled {
+        bench.session.explainer = open_explainer(&bench.session, asked.profiles, interrupt)?;
     }
     Ok(())
 }
@@ -228,19 +217,18 @@ fn warn_of_inherited_limits(config: &RunConfig, console: &Console) {
 
 /// Goes on with the run that is recorded in `root`.
 pub(crate) fn resume(
-    asked: Asked<'_>,
+    asked: &Asked<'_>,
     root: &Path,
     interrupt: &Interrupt,
     console: &Console,
 ) -> anyhow::Result<Report> {
-    let Asked { options, extensions, profiles, jobs, triages, hunts, .. } = asked;
     let (before, environment) = recorded(root)?;
     check_screening(&before, root)?;
-    let config = options.resuming(&before)?;
-    load_theories(&config)?;
+    let config = asked.options.clone().resuming(&before)?;
+    load_theories(&config.theories)?;
     let directory = RunDirectory::open(root)?;
-    extensions.check_same_as(&config.added)?;
-    let roles = Roles::find(&config, profiles, interrupt)?;
+    asked.extensions.check_same_as(&config.added)?;
+    let roles = Roles::find(&config, asked.profiles, interrupt)?;
     let set_up = Clock::start();
     warn_of_inherited_limits(&config, console);
     roles.check_same_as(&environment)?;
@@ -251,18 +239,16 @@ pub(crate) fn resume(
          build the same sources with the same compiler, or begin a new run"
     );
     Journal::open(&directory)?;
-    let mut bench = roles.into_bench(&config, jobs)?.screening(&config, interrupt);
+    let mut bench = roles.into_bench(&config, asked.jobs.get())?.screening(&config, interrupt);
     let code = read_code(root)?;
     let general =
         bench.prepare_again(&config, &mut Answers::read(root), code.as_ref(), interrupt)?;
-    if triages {
-        add_explainer(&mut bench, &config, profiles, interrupt)?;
-    }
+    add_explainer(&mut bench, &config, asked, interrupt)?;
     let code = code.as_ref();
-    let (config, extensions, lines, seeds) = (&config, &extensions, &lines, &seeds);
+    let (config, lines, seeds) = (&config, &lines, &seeds);
 
-    let ground = Ground { root, config, extensions, lines, code, seeds, jobs, interrupt, console };
-    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, hunts), |setup| {
+    let ground = Ground { asked, root, config, lines, code, seeds, interrupt, console };
+    ground.setup(general, bench.breakpoints.as_ref(), bench.source(config, asked.hunts), |setup| {
         let directory =
             migrations::upgrade_checkpoint(setup, directory).map_err(FuzzRunError::into_cause)?;
         let (mut recorder, checkpoint) = Recorder::reopen(directory, config)?;
@@ -284,20 +270,19 @@ pub(crate) fn resume(
 /// Repeats the run that is recorded in `root` on its recorded evaluations; the new record
 /// goes to `out`.
 pub(crate) fn replay(
+    asked: &Asked<'_>,
     root: &Path,
     out: &Path,
-    extensions: &Extensions,
-    jobs: usize,
     interrupt: &Interrupt,
     console: &Console,
 ) -> anyhow::Result<Report> {
     let (config, mut environment) = recorded(root)?;
     check_screening(&config, root)?;
-    load_theories(&config)?;
+    load_theories(&config.theories)?;
     let (lines, texts) = (read_lines(root)?, read_seeds(root)?);
     let seeds = seeds::parse_recorded(&texts)?;
     let log = ObservationLog::read(&root.join(names::OBSERVATIONS).join(OBSERVATION_LOG))?;
-    extensions.check_objectives(&config.added)?;
+    asked.extensions.check_objectives(&config.added)?;
     let code = read_code(root)?;
     let code = code.as_ref();
     let directory = RunDirectory::create(out)?;
@@ -315,11 +300,11 @@ pub(crate) fn replay(
         }
     }
     environment.command = std::env::args().collect();
-    environment.jobs = jobs;
+    environment.jobs = asked.jobs.get();
     let general = General::unasked(&config.generator, &fragment_of(&config)?);
     let (config, lines, seeds) = (&config, &lines, &seeds);
 
-    let ground = Ground { root, config, extensions, lines, code, seeds, jobs, interrupt, console };
+    let ground = Ground { asked, root, config, lines, code, seeds, interrupt, console };
     ground.setup(general, None, Source::Replay(&log), |setup| {
         migrations::replay(
             setup,

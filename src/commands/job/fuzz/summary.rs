@@ -160,22 +160,18 @@ impl Fuzzed {
 
     /// Which of the known defects are fixed now.
     fn known(&self) -> Vec<String> {
-        let (fixed, open): (Vec<_>, Vec<_>) = Earlier::read(&self.root)
-            .unwrap_or_default()
-            .defects
-            .into_iter()
-            .partition(|(_, it)| it.fixed);
-        let (returned, open): (Vec<_>, Vec<_>) = open.into_iter().partition(|(_, it)| it.returned);
-        let returned =
-            returned.iter().map(|(name, it)| format!("fails again: {name}: {}", it.cause));
-        let open = (!open.is_empty())
-            .then(|| format!("not fixed yet: {}", counted(open.len(), "known defect")));
-        fixed
-            .iter()
-            .map(|(name, it)| format!("fixed: {name}: {}", it.cause))
-            .chain(returned)
-            .chain(open)
-            .collect()
+        let known = Earlier::read(&self.root).unwrap_or_default().defects;
+        let fixed = known.iter().filter(|(_, it)| it.fixed);
+        let returned = known.iter().filter(|(_, it)| !it.fixed && it.returned);
+
+        let mut lines = Vec::new();
+        lines.extend(fixed.map(|(name, it)| format!("fixed: {name}: {}", it.cause)));
+        lines.extend(returned.map(|(name, it)| format!("fails again: {name}: {}", it.cause)));
+        let open = known.len() - lines.len();
+        lines.extend(
+            (open > 0).then(|| format!("not fixed yet: {}", counted(open, "known defect"))),
+        );
+        lines
     }
 
     /// How much of the target's code the run has reached, and which changed code it has not.
@@ -261,16 +257,11 @@ impl Fuzzed {
         let hunt = self.root.join(hunt);
         let whose =
             super::aftermath::whose(&self.root).map_or_default(|whose| format!(" ({whose})"));
+        let see = format!("{whose}, see {}", hunt.display());
         let found = match count {
             0 => "found no wrong answer, invalid model or crash".to_owned(),
-            1 => format!(
-                "found 1 wrong answer, invalid model or crash{whose}, see {}",
-                hunt.display()
-            ),
-            _ => format!(
-                "found {count} wrong answers, invalid models or crashes{whose}, see {}",
-                hunt.display()
-            ),
+            1 => format!("found 1 wrong answer, invalid model or crash{see}"),
+            _ => format!("found {count} wrong answers, invalid models or crashes{see}"),
         };
         let some =
             |count: &Option<u64>| count.filter(|count| *count > 0).map(|count| count as usize);
