@@ -19,7 +19,7 @@ use crate::fuzzing::run::{Doing, Monitor, Progress, Usage};
 pub(crate) use hunting::HuntStatus;
 use msf_solvers::evaluate::evaluation::Evaluated;
 use msf_support::stderr::{say, tells_progress};
-use panel::plain_line;
+pub(crate) use rows::cut;
 use screen::{Screen, Shared};
 pub(crate) use setup::SetupStatus;
 
@@ -61,7 +61,7 @@ impl Console {
     /// A console for so many jobs; silent if nobody wants to see progress.
     pub(crate) fn new(jobs: usize) -> Self {
         let standing = Shared::default();
-        standing.lock().jobs = vec![Doing::Waiting; msf_support::threads::bounded(jobs)];
+        standing.lock().run.jobs = vec![Doing::Waiting; msf_support::threads::bounded(jobs)];
         let view = if !tells_progress() {
             View::Silent
         } else if is_terminal() {
@@ -134,7 +134,7 @@ impl Console {
 
     /// How the run has used its cores, as it was last told.
     pub(crate) fn last_usage(&self) -> Usage {
-        self.standing.lock().usage
+        self.standing.lock().run.usage
     }
 
     fn say_result(&self, number: u32, result: Option<&str>) {
@@ -161,11 +161,11 @@ impl Console {
         is_due
     }
 
-    /// A plain line about the run.
-    fn run_line(&self, silence: Duration) {
-        self.plain_line(silence, || {
-            self.standing.lock().shown().as_ref().map_or_default(plain_line)
-        });
+    /// Shows where the run stands now. Its plain line is written after so long a silence.
+    fn show_run(&self, progress: &Progress, silence: Duration) {
+        self.standing.lock().run.note(*progress);
+        self.open_panel(panel::ROWS);
+        self.plain_line(silence, || self.standing.lock().run.line());
     }
 
     fn open_panel(&self, rows: usize) {
@@ -177,19 +177,14 @@ impl Console {
 
 impl Monitor for Console {
     fn job(&self, job: usize, doing: Doing) {
-        if let Some(shown) = self.standing.lock().jobs.get_mut(job) {
+        if let Some(shown) = self.standing.lock().run.jobs.get_mut(job) {
             *shown = doing;
         }
     }
 
     fn evaluated(&self, evaluated: &Evaluated, progress: &Progress) {
-        {
-            let mut standing = self.standing.lock();
-            standing.best_t_score = standing.best_t_score.max(evaluated.t_score);
-            standing.note(*progress);
-        }
-        self.open_panel(panel::ROWS);
-        self.run_line(LONGEST_SILENCE);
+        self.standing.lock().run.note_score(evaluated.t_score);
+        self.show_run(progress, LONGEST_SILENCE);
     }
 
     fn note(&self, text: &str) {
@@ -197,23 +192,17 @@ impl Monitor for Console {
     }
 
     fn generation(&self, row: &GenerationRow, progress: &Progress) {
-        {
-            let mut standing = self.standing.lock();
-            standing.mean_t_score = Some(row.mean_t_score);
-            standing.covered(row.total_lines);
-            standing.note(Progress { generation: row.generation, ..*progress });
-        }
-        self.open_panel(panel::ROWS);
-        self.run_line(LINE_INTERVAL);
+        self.standing.lock().run.note_generation(row);
+        self.show_run(&Progress { generation: row.generation, ..*progress }, LINE_INTERVAL);
     }
 
     fn confirmation(&self, number: u32, verdict: Option<&str>) {
-        note_step(&mut self.standing.lock().confirming, number, verdict);
+        note_step(&mut self.standing.lock().run.confirming, number, verdict);
         self.say_result(number, verdict);
     }
 
     fn learning(&self, number: u32, result: Option<&str>) {
-        note_step(&mut self.standing.lock().examining, number, result);
+        note_step(&mut self.standing.lock().run.examining, number, result);
         self.say_result(number, result);
     }
 
@@ -222,17 +211,15 @@ impl Monitor for Console {
     }
 
     fn standing(&self, progress: &Progress) {
-        self.standing.lock().note(*progress);
-        self.open_panel(panel::ROWS);
-        self.run_line(LINE_INTERVAL);
+        self.show_run(progress, LINE_INTERVAL);
     }
 
     fn defect(&self, assertion: &str) {
-        self.standing.lock().newest = Some((Instant::now(), assertion.to_owned()));
+        self.standing.lock().run.newest = Some((Instant::now(), assertion.to_owned()));
     }
 
     fn usage(&self, usage: &Usage) {
-        self.standing.lock().usage = *usage;
+        self.standing.lock().run.usage = *usage;
     }
 }
 

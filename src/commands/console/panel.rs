@@ -1,142 +1,188 @@
 //! What the status of a run says, in words: a panel of labelled rows for a terminal, one line for a
 //! file or a pipe.
 
-use std::time::Duration;
+use std::collections::VecDeque;
+use std::time::{Duration, Instant};
 
 use super::rows::{Row, per_second, seconds};
-use crate::fuzzing::run::{Progress, Usage};
+use crate::fuzzing::record::format::GenerationRow;
+use crate::fuzzing::run::{Doing, Progress, Usage};
 use msf_support::number::{self, counted, tallied};
 
 /// Rows of the panel.
 pub(super) const ROWS: usize = 10;
+/// The growth of coverage is told over so many generations at most.
+const RECENT: usize = 10;
 
-/// What is shown.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Shown {
-    /// Which run it is; empty if nobody said.
-    pub(super) title: String,
+/// How a run stands.
+#[derive(Debug, Default)]
+pub(super) struct RunStatus {
     /// Where the run stood when an evaluation or a generation ended last.
-    pub(super) progress: Progress,
-    /// How long ago that was.
-    pub(super) age: Duration,
+    progress: Progress,
+    /// When that was; `None` if there is no run.
+    pub(super) noted: Option<Instant>,
     /// The highest t-score of an evaluation so far, also of the dead.
-    pub(super) best_t_score: f64,
+    best_t_score: f64,
     /// The last generation's mean t-score.
-    pub(super) mean_t_score: Option<f64>,
-    /// How many lines were new in how many of the last generations.
-    pub(super) growth: Option<(u64, usize)>,
-    /// How long ago the last new candidate was found.
-    pub(super) last_find: Option<Duration>,
-    /// How long ago the newest distinct defect was found, and its first assertion.
-    pub(super) newest: Option<(Duration, String)>,
+    mean_t_score: Option<f64>,
+    /// The lines that were covered after each of the last generations.
+    lines: VecDeque<u64>,
+    /// When the last new candidate was found.
+    last_find: Option<Instant>,
+    /// When the newest distinct defect was found, and its first assertion.
+    pub(super) newest: Option<(Instant, String)>,
     pub(super) usage: Usage,
-    /// What is done now.
-    pub(super) activity: Activity,
-}
-
-/// What the jobs of a run do.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Activity {
-    /// How many evaluate a script or a template.
-    pub(super) searching: usize,
-    /// Whether one checks a suspect answer.
-    pub(super) is_checking: bool,
-    /// The numbers of candidates.
+    /// What each job does.
+    pub(super) jobs: Vec<Doing>,
+    /// The candidates that are confirmed now.
     pub(super) confirming: Vec<u32>,
+    /// Those that take another step.
     pub(super) examining: Vec<u32>,
 }
 
-/// The rows of the panel, each within `width` columns. What does not fit is left out, the least
-/// important first.
-pub(super) fn panel(shown: &Shown, width: usize) -> [String; ROWS] {
-    let progress = &shown.progress;
-    [
-        Row("run", vec![shown.title.clone()]),
-        Row("time", time(shown)),
-        Row("CPU time", shown.usage.shares()),
-        Row("evaluated", [evaluated(progress), troubles(progress)].concat()),
-        Row("defects", defects(progress)),
-        Row("newest", vec![newest(shown)]),
-        Row("candidates", candidates(progress, shown.last_find)),
-        Row("coverage", vec![coverage(progress, shown.growth)]),
-        Row("front", [front(progress), scores(shown)].concat()),
-        Row("now", activity(&shown.activity)),
-    ]
-    .map(|Row(label, parts)| {
-        Row(label, parts.into_iter().filter(|part| !part.is_empty()).collect()).within(width)
-    })
-}
+impl RunStatus {
+    /// Takes in where the run stands now.
+    pub(super) fn note(&mut self, progress: Progress) {
+        let all = |progress: &Progress| progress.defects + progress.candidates;
+        if self.noted.is_some() && all(&progress) > all(&self.progress) {
+            self.last_find = Some(Instant::now());
+        }
+        self.progress = progress;
+        self.noted = Some(Instant::now());
+    }
 
-/// What a newcomer wants to know of that, in one line.
-pub(super) fn plain_line(shown: &Shown) -> String {
-    let progress = &shown.progress;
-    let scripts = tallied(progress.evaluations, "script");
-    let slow = grouped(progress.defects + progress.candidates);
+    pub(super) fn note_score(&mut self, t_score: f64) {
+        self.best_t_score = self.best_t_score.max(t_score);
+    }
 
-    let mut parts = vec![
-        format!("tried {scripts}{}", per_second(progress.evaluations, progress.elapsed)),
-        format!("{slow} seemed slow"),
-        format!("{} confirmed", tallied(progress.defects, "defect")),
-    ];
-    let lines = progress.lines.filter(|lines| *lines > 0);
-    parts.extend(lines.map(|lines| format!("{} covered", tallied(lines, "line"))));
-    parts.extend(shown.usage.busy_cores());
+    pub(super) fn note_generation(&mut self, row: &GenerationRow) {
+        self.mean_t_score = Some(row.mean_t_score);
+        self.lines.push_back(row.total_lines);
+        if self.lines.len() > RECENT + 1 {
+            self.lines.pop_front();
+        }
+    }
 
-    let left = left(progress, Duration::ZERO);
-    parts.push(if left.is_empty() {
-        format!("{} so far", seconds(progress.elapsed))
-    } else {
-        left
-    });
-    parts.join(", ")
-}
+    /// The rows of the panel, each within `width` columns. What does not fit is left out, the least
+    /// important first.
+    pub(super) fn panel(&self, title: &str, now: Instant, width: usize) -> [String; ROWS] {
+        [
+            Row("run", vec![title.to_owned()]),
+            Row("time", self.time(now)),
+            Row("CPU time", self.usage.shares()),
+            Row("evaluated", evaluated(&self.progress)),
+            Row("defects", vec![tallied(self.progress.defects, "confirmed defect")]),
+            Row("newest", vec![self.newest(now)]),
+            Row("candidates", candidates(&self.progress, self.last_find.map(|at| now - at))),
+            Row("coverage", vec![self.coverage()]),
+            Row("front", self.front()),
+            Row("now", self.activity()),
+        ]
+        .map(|row| row.within(width))
+    }
 
-/// The time so far, the time left, and the cores that it has kept busy.
-fn time(shown: &Shown) -> Vec<String> {
-    let so_far = format!("{} so far", seconds(shown.progress.elapsed + shown.age));
-    vec![so_far, left(&shown.progress, shown.age), shown.usage.busy_cores().unwrap_or_default()]
-}
+    /// What a newcomer wants to know of that, in one line.
+    pub(super) fn line(&self) -> String {
+        let progress = &self.progress;
+        let scripts = tallied(progress.evaluations, "script");
+        let slow = grouped(progress.defects + progress.candidates);
 
-/// The time left, `age` after `progress`; empty if there is no bound.
-fn left(progress: &Progress, age: Duration) -> String {
-    match (progress.left, progress.solver_left) {
-        (Some(left), _) => format!("{} left", seconds(left.saturating_sub(age))),
-        (None, Some(left)) => format!("{} of solver time left", seconds(left)),
-        (None, None) => String::new(),
+        let mut parts = vec![
+            format!("tried {scripts}{}", per_second(progress.evaluations, progress.elapsed)),
+            format!("{slow} seemed slow"),
+            format!("{} confirmed", tallied(progress.defects, "defect")),
+        ];
+        let lines = progress.lines.filter(|lines| *lines > 0);
+        parts.extend(lines.map(|lines| format!("{} covered", tallied(lines, "line"))));
+        parts.extend(self.usage.busy_cores());
+
+        let so_far = || format!("{} so far", seconds(progress.elapsed));
+        parts.push(left(progress, Duration::ZERO).unwrap_or_else(so_far));
+        parts.join(", ")
+    }
+
+    /// The time so far, the time left, and the cores that it has kept busy.
+    fn time(&self, now: Instant) -> Vec<String> {
+        let age = self.noted.map_or(Duration::ZERO, |at| now - at);
+        let so_far = format!("{} so far", seconds(self.progress.elapsed + age));
+        let parts = [Some(so_far), left(&self.progress, age), self.usage.busy_cores()];
+        parts.into_iter().flatten().collect()
+    }
+
+    /// The newest distinct defect.
+    fn newest(&self, now: Instant) -> String {
+        match &self.newest {
+            Some((at, assertion)) => format!("{} ago: {assertion}", seconds(now - *at)),
+            None if self.progress.defects > 0 => "before this run was resumed".to_owned(),
+            None => "none yet".to_owned(),
+        }
+    }
+
+    fn coverage(&self) -> String {
+        let generations = self.lines.len().saturating_sub(1);
+        match self.progress.lines {
+            None => {
+                self.progress.blocks.map_or("not measured".to_owned(), |it| tallied(it, "block"))
+            }
+            Some(0) => "unknown until generation 0 ends".to_owned(),
+            Some(lines) if generations == 0 => tallied(lines, "line"),
+            Some(lines) => {
+                let new = grouped(self.lines[generations].saturating_sub(self.lines[0]));
+                let generations = counted(generations, "generation");
+                format!("{} ({new} new in the last {generations})", tallied(lines, "line"))
+            }
+        }
+    }
+
+    fn front(&self) -> Vec<String> {
+        let best = format!("best t-score {:.2}", self.best_t_score);
+        let mut parts = vec![tallied(self.progress.front, "script"), best];
+        parts.extend(self.mean_t_score.map(|mean| format!("mean {mean:.2}")));
+        parts
+    }
+
+    fn activity(&self) -> Vec<String> {
+        let searching = self.jobs.iter().filter(|&&it| it == Doing::Searching).count();
+        let steps = |verb: &str, numbers: &[u32]| {
+            let numbers: Vec<String> =
+                numbers.iter().map(|number| format!("{number:03}")).collect();
+            (!numbers.is_empty()).then(|| format!("{verb} {}", numbers.join(" ")))
+        };
+
+        let parts = [
+            (searching > 0).then(|| format!("searching with {}", counted(searching, "job"))),
+            steps("confirming", &self.confirming),
+            steps("examining", &self.examining),
+            self.jobs.contains(&Doing::Checking).then(|| "checking an answer".to_owned()),
+        ];
+        if parts.iter().all(Option::is_none) {
+            return vec!["choosing the next scripts".to_owned()];
+        }
+        parts.into_iter().flatten().collect()
     }
 }
 
-fn generation(progress: &Progress) -> String {
-    match progress.generations {
-        Some(generations) => format!("generation {}/{generations}", progress.generation),
-        None => format!("generation {}", progress.generation),
+/// The time left, `age` after `progress`, if there is a bound.
+fn left(progress: &Progress, age: Duration) -> Option<String> {
+    match progress.left {
+        Some(left) => Some(format!("{} left", seconds(left.saturating_sub(age)))),
+        None => Some(format!("{} of solver time left", seconds(progress.solver_left?))),
     }
 }
 
 fn evaluated(progress: &Progress) -> Vec<String> {
-    let scripts = tallied(progress.evaluations, "script");
-    vec![scripts + &per_second(progress.evaluations, progress.elapsed), generation(progress)]
-}
-
-fn troubles(progress: &Progress) -> Vec<String> {
-    vec![tallied(progress.timeouts, "timeout"), format!("{} invalid", grouped(progress.invalid))]
-}
-
-fn defects(progress: &Progress) -> Vec<String> {
-    vec![tallied(progress.defects, "confirmed defect")]
+    let most = progress.generations.map_or_default(|generations| format!("/{generations}"));
+    vec![
+        tallied(progress.evaluations, "script")
+            + &per_second(progress.evaluations, progress.elapsed),
+        format!("generation {}{most}", progress.generation),
+        tallied(progress.timeouts, "timeout"),
+        format!("{} invalid", grouped(progress.invalid)),
+    ]
 }
 
 fn grouped(count: u64) -> String {
     number::grouped(&count.to_string())
-}
-
-/// The newest distinct defect.
-fn newest(shown: &Shown) -> String {
-    match &shown.newest {
-        Some((ago, assertion)) => format!("{} ago: {assertion}", seconds(*ago)),
-        None if shown.progress.defects > 0 => "before this run was resumed".to_owned(),
-        None => "none yet".to_owned(),
-    }
 }
 
 fn candidates(progress: &Progress, last_find: Option<Duration>) -> Vec<String> {
@@ -150,56 +196,27 @@ fn candidates(progress: &Progress, last_find: Option<Duration>) -> Vec<String> {
     fates
 }
 
-fn coverage(progress: &Progress, growth: Option<(u64, usize)>) -> String {
-    let lines = match progress.lines {
-        None => {
-            return progress.blocks.map_or("not measured".to_owned(), |it| tallied(it, "block"));
-        }
-        Some(0) => return "unknown until generation 0 ends".to_owned(),
-        Some(lines) => tallied(lines, "line"),
-    };
-    growth.map_or(lines.clone(), |(new, generations)| {
-        format!("{lines} ({} new in the last {})", grouped(new), counted(generations, "generation"))
-    })
-}
-
-fn front(progress: &Progress) -> Vec<String> {
-    vec![tallied(progress.front, "script")]
-}
-
-fn scores(shown: &Shown) -> Vec<String> {
-    let mut scores = vec![format!("best t-score {:.2}", shown.best_t_score)];
-    scores.extend(shown.mean_t_score.map(|mean| format!("mean {mean:.2}")));
-    scores
-}
-
-fn activity(activity: &Activity) -> Vec<String> {
-    let Activity { searching, is_checking, confirming, examining } = activity;
-    let steps = |verb: &str, numbers: &[u32]| {
-        let numbers: Vec<String> = numbers.iter().map(|number| format!("{number:03}")).collect();
-        (!numbers.is_empty()).then(|| format!("{verb} {}", numbers.join(" ")))
-    };
-
-    let parts = [
-        (*searching > 0).then(|| format!("searching with {}", counted(*searching, "job"))),
-        steps("confirming", confirming),
-        steps("examining", examining),
-        is_checking.then(|| "checking an answer".to_owned()),
-    ];
-    if parts.iter().all(Option::is_none) {
-        return vec!["choosing the next scripts".to_owned()];
-    }
-    parts.into_iter().flatten().collect()
-}
-
 #[cfg(test)]
 mod tests {
+    use std::sync::LazyLock;
+
     use super::*;
 
     /// Columns of a usual terminal.
     const NARROW: usize = 78;
 
-    fn shown() -> Shown {
+    /// So late that all earlier moments of the tests exist.
+    static NOW: LazyLock<Instant> = LazyLock::new(|| Instant::now() + Duration::from_hours(2400));
+
+    fn ago(seconds: u64) -> Instant {
+        NOW.checked_sub(Duration::from_secs(seconds)).expect("a moment")
+    }
+
+    fn panel(status: &RunStatus, width: usize) -> [String; ROWS] {
+        status.panel("z3 against cvc5", *NOW, width)
+    }
+
+    fn shown() -> RunStatus {
         let progress = Progress {
             generation: 3,
             evaluations: 120,
@@ -214,8 +231,7 @@ mod tests {
             left: Some(Duration::from_millis(480_400)),
             ..Progress::default()
         };
-        Shown {
-            title: "z3 against cvc5".to_owned(),
+        RunStatus {
             progress,
             best_t_score: 9.98,
             mean_t_score: Some(4.5),
@@ -226,26 +242,23 @@ mod tests {
                 examining: 200.0,
                 checking: 40.0,
             },
-            ..Shown::default()
+            ..RunStatus::default()
         }
     }
 
     /// A run that learns, and knows all that can be known.
-    fn learning() -> Shown {
+    fn learning() -> RunStatus {
         let assertion = "(assert (= (str.substr a 0 b) (str.replace (str.++ a a) \"a\" \
                          (int.to.str (str.len a)))))";
-        Shown {
+        RunStatus {
             progress: Progress { learns: true, explained: 3, ..shown().progress },
-            age: Duration::from_secs(3),
-            growth: Some((12, 10)),
-            last_find: Some(Duration::from_secs(21)),
-            newest: Some((Duration::from_secs(61), assertion.to_owned())),
-            activity: Activity {
-                searching: 5,
-                is_checking: false,
-                confirming: vec![1],
-                examining: vec![4, 6],
-            },
+            noted: Some(ago(3)),
+            lines: [0; RECENT].into_iter().chain([12]).collect(),
+            last_find: Some(ago(21)),
+            newest: Some((ago(61), assertion.to_owned())),
+            jobs: vec![Doing::Searching; 5],
+            confirming: vec![1],
+            examining: vec![4, 6],
             ..shown()
         }
     }
@@ -300,14 +313,8 @@ mod tests {
 
     #[test]
     fn blocks_are_coverage_and_a_job_that_does_not_search_says_what_it_does() {
-        let rows = panel(
-            &Shown {
-                progress: Progress { lines: None, blocks: Some(138_792), ..shown().progress },
-                activity: Activity { is_checking: true, ..Activity::default() },
-                ..shown()
-            },
-            NARROW,
-        );
+        let progress = Progress { lines: None, blocks: Some(138_792), ..shown().progress };
+        let rows = panel(&RunStatus { progress, jobs: vec![Doing::Checking], ..shown() }, NARROW);
 
         assert_eq!(rows[7], "coverage    138,792 blocks");
         assert_eq!(rows[9], "now         checking an answer");
@@ -334,19 +341,16 @@ mod tests {
             solver_left: Some(day),
             ..Progress::default()
         };
-        let shown = Shown {
+        let shown = RunStatus {
             progress,
             best_t_score: 4799.98,
             mean_t_score: Some(4799.98),
-            last_find: Some(day),
-            newest: Some((day, "(assert ".repeat(100))),
-            growth: Some((1_234_567, 10)),
-            activity: Activity {
-                searching: 128,
-                is_checking: false,
-                confirming: vec![7],
-                examining: vec![12_345; 127],
-            },
+            last_find: Some(ago(day.as_secs())),
+            newest: Some((ago(day.as_secs()), "(assert ".repeat(100))),
+            lines: [0; RECENT].into_iter().chain([1_234_567]).collect(),
+            jobs: vec![Doing::Searching; 128],
+            confirming: vec![7],
+            examining: vec![12_345; 127],
             ..learning()
         };
         for width in 0..200 {
@@ -371,7 +375,7 @@ mod tests {
     fn a_defect_that_was_found_before_a_resume_is_not_denied() {
         let newest = |defects| {
             let progress = Progress { learns: true, defects, ..shown().progress };
-            panel(&Shown { progress, ..shown() }, NARROW)[5].clone()
+            panel(&RunStatus { progress, ..shown() }, NARROW)[5].clone()
         };
         assert_eq!(newest(0), "newest      none yet");
         assert_eq!(newest(2), "newest      before this run was resumed");
@@ -380,19 +384,19 @@ mod tests {
     #[test]
     fn one_line_leaves_out_what_is_not_known() {
         insta::assert_snapshot!(
-            plain_line(&shown()),
+            shown().line(),
             @"tried 120 scripts (1.0/s), 5 seemed slow, 1 defect confirmed, 15,000 lines covered, 7.8 cores busy, 8m left"
         );
 
         let progress = Progress { left: None, lines: None, ..shown().progress };
-        let shown = Shown { progress, usage: Usage::default(), ..shown() };
+        let shown = RunStatus { progress, usage: Usage::default(), ..shown() };
         insta::assert_snapshot!(
-            plain_line(&shown),
+            shown.line(),
             @"tried 120 scripts (1.0/s), 5 seemed slow, 1 defect confirmed, 2m so far"
         );
 
         let by_cpu = Progress { solver_left: Some(Duration::from_secs(90)), ..progress };
-        let line = plain_line(&Shown { progress: by_cpu, ..shown });
+        let line = RunStatus { progress: by_cpu, ..shown }.line();
         assert!(line.ends_with("confirmed, 1m30s of solver time left"), "{line}");
     }
 }

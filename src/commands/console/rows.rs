@@ -43,7 +43,7 @@ fn fitting(width: usize, parts: &[String]) -> String {
 }
 
 /// The text in at most `width` columns, with `…` where something was cut.
-fn cut(text: &str, width: usize) -> String {
+pub(crate) fn cut(text: &str, width: usize) -> String {
     if text.chars().count() <= width {
         return text.to_owned();
     }

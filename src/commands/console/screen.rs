@@ -1,16 +1,14 @@
 //! The status on a terminal: lines that are drawn in place.
 
-use std::collections::VecDeque;
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle};
-use parking_lot::{Mutex, MutexGuard};
+use parking_lot::Mutex;
 
 use super::hunting::HuntStatus;
-use super::panel::{Activity, Shown, panel};
+use super::panel::RunStatus;
 use super::terminal::Terminal;
-use crate::fuzzing::run::{Doing, Progress, Usage};
 use msf_support::stderr::say;
 
 /// How often the status is drawn again when nothing happens.
@@ -18,8 +16,6 @@ const TICK: Duration = Duration::from_millis(500);
 /// How often it is drawn in a second at most.
 const DRAWS: u8 = 20;
 
-/// The growth of coverage is told over so many generations at most.
-const RECENT: usize = 10;
 /// Columns of a line that are not ours: the sign that turns and its space, and the last one, behind
 /// which the cursor would wrap.
 const MARGIN: usize = 3;
@@ -33,104 +29,23 @@ pub(super) struct Standing {
     pub(super) text: String,
     /// How a hunt stands, and since when.
     pub(super) hunt: Option<(HuntStatus, Instant)>,
-    /// Where a run stands, and since when.
-    pub(super) progress: Option<(Progress, Instant)>,
-    /// The highest t-score of an evaluation so far.
-    pub(super) best_t_score: f64,
-    /// The last generation's mean t-score.
-    pub(super) mean_t_score: Option<f64>,
-    /// The lines that were covered after each of the last generations.
-    lines: VecDeque<u64>,
-    /// When the last new candidate was found.
-    pub(super) last_find: Option<Instant>,
-    /// When the newest distinct defect was found, and its first assertion.
-    pub(super) newest: Option<(Instant, String)>,
-    pub(super) usage: Usage,
-    /// What each job does.
-    pub(super) jobs: Vec<Doing>,
-    /// The candidates that are confirmed now.
-    pub(super) confirming: Vec<u32>,
-    /// Those that take another step.
-    pub(super) examining: Vec<u32>,
+    pub(super) run: RunStatus,
 }
 
 impl Standing {
-    /// Takes in where the run stands now.
-    pub(super) fn note(&mut self, progress: Progress) {
-        let all = |progress: &Progress| progress.defects + progress.candidates;
-        if self.progress.is_some_and(|(before, _)| all(&progress) > all(&before)) {
-            self.last_find = Some(Instant::now());
-        }
-        self.progress = Some((progress, Instant::now()));
-    }
-
-    /// Takes in how many lines were covered when a generation ended.
-    pub(super) fn covered(&mut self, lines: u64) {
-        self.lines.push_back(lines);
-        if self.lines.len() > RECENT + 1 {
-            self.lines.pop_front();
-        }
-    }
-
-    /// What is to be shown of a run; none if there is none.
-    pub(super) fn shown(&self) -> Option<Shown> {
-        let (progress, at) = self.progress?;
-        let growth = match (self.lines.front(), self.lines.back()) {
-            (Some(first), Some(last)) if self.lines.len() > 1 => {
-                Some((last.saturating_sub(*first), self.lines.len() - 1))
-            }
-            _ => None,
-        };
-        Some(Shown {
-            title: self.title.clone(),
-            progress,
-            growth,
-            newest: self.newest.as_ref().map(|(at, assertion)| (at.elapsed(), assertion.clone())),
-            age: at.elapsed(),
-            best_t_score: self.best_t_score,
-            mean_t_score: self.mean_t_score,
-            last_find: self.last_find.map(|at| at.elapsed()),
-            usage: self.usage,
-            activity: self.activity(),
-        })
-    }
-
-    fn activity(&self) -> Activity {
-        Activity {
-            searching: self.jobs.iter().filter(|&&it| it == Doing::Searching).count(),
-            is_checking: self.jobs.contains(&Doing::Checking),
-            confirming: self.confirming.clone(),
-            examining: self.examining.clone(),
-        }
-    }
-
     /// A line of the status, in at most `width` columns: of the panel, or of what has none.
     fn line(&self, number: usize, width: usize) -> String {
-        if let Some((hunt, at)) = &self.hunt {
-            return hunt
-                .after(at.elapsed())
-                .panel(&self.title, width)
-                .get(number)
-                .cloned()
-                .unwrap_or_default();
-        }
-        match (self.shown(), number) {
-            (Some(shown), _) => panel(&shown, width).get(number).cloned().unwrap_or_default(),
-            (None, 0) => self.text.clone(),
-            (None, _) => String::new(),
-        }
+        let rows = match &self.hunt {
+            Some((hunt, at)) => Vec::from(hunt.after(at.elapsed()).panel(&self.title, width)),
+            None if self.run.noted.is_none() => vec![self.text.clone()],
+            None => Vec::from(self.run.panel(&self.title, Instant::now(), width)),
+        };
+        rows.into_iter().nth(number).unwrap_or_default()
     }
 }
 
 /// What many threads know of the work. It is never locked while something draws: drawing locks it.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Shared(Arc<Mutex<Standing>>);
-
-impl Shared {
-    pub(super) fn lock(&self) -> MutexGuard<'_, Standing> {
-        self.0.lock()
-    }
-}
+pub(super) type Shared = Arc<Mutex<Standing>>;
 
 /// The lines on a terminal.
 #[derive(Debug)]

@@ -13,9 +13,8 @@ use std::time::{Duration, SystemTime};
 use serde::Serialize;
 
 use msf_smt::smtlib::printer::assertions_in_brief;
-use msf_support::storage::{RecordError, RunDirectory, version};
+use msf_support::storage::RunDirectory;
 
-pub(crate) use folders::find;
 pub(crate) use page::page_of;
 
 /// Whether somebody works.
@@ -142,20 +141,6 @@ pub(crate) struct Hunting {
     pub findings: u64,
     /// Findings that are probably the same as an earlier one, and are not among those.
     pub alike: u64,
-}
-
-impl Standing {
-    /// Reads where the run or hunt in `folder` stands; `None` if there is neither.
-    pub(crate) fn read(folder: &Path) -> Result<Option<Self>, RecordError> {
-        version::check(folder)?;
-        if RunDirectory::is_begun(folder) {
-            return fuzzing::read(folder).map(Some);
-        }
-        if folders::is_hunt(folder) {
-            return hunting::read(folder).map(Some);
-        }
-        Ok(None)
-    }
 }
 
 /// When a file was written last.

@@ -6,7 +6,9 @@ use std::time::Duration;
 use anyhow::ensure;
 use serde::Serialize;
 
-use super::{Activity, Fuzzing, Hunting, Newest, Phase, Standing, find};
+use super::folders::find;
+use super::{Activity, Fuzzing, Hunting, Newest, Phase, Standing};
+use crate::commands::console::cut;
 use crate::defects::identity::{Identity, OfRun, group_across_runs};
 use crate::defects::store::views::{CLUSTERS, causes_in};
 use crate::fuzzing::record::read_environment;
@@ -34,9 +36,7 @@ pub(crate) fn page_of(folders: &[PathBuf], json: bool) -> anyhow::Result<String>
     for folder in folders {
         let found = find(folder)?;
         ensure!(!found.is_empty(), "{}: it contains no run or hunt", folder.display());
-        for folder in found {
-            standings.extend(Standing::read(&folder)?);
-        }
+        standings.extend(found);
     }
     if !json {
         return Ok(page(&standings));
@@ -110,10 +110,8 @@ fn block(standing: &Standing) -> String {
         Activity::Hunt(hunt) => hunting(hunt, *elapsed_seconds, &mut lines),
     }
     if let Some(Newest { assertion, file, seconds_ago }) = &standing.newest {
-        lines.push(shortened(format!(
-            "  newest, {} ago: {assertion}",
-            seconds(*seconds_ago as f64)
-        )));
+        let ago = seconds(*seconds_ago as f64);
+        lines.push(cut(&format!("  newest, {ago} ago: {assertion}"), WIDTH));
         lines.push(format!("  {}", file.display()));
     }
     if *phase == Phase::Stopped {
@@ -210,14 +208,6 @@ fn wrapped(parts: &[String]) -> Vec<String> {
         }
     }
     lines
-}
-
-/// A line that fits, with `…` where something was cut.
-fn shortened(line: String) -> String {
-    if line.chars().count() <= WIDTH {
-        return line;
-    }
-    line.chars().take(WIDTH - 1).chain(['…']).collect()
 }
 
 #[cfg(test)]
