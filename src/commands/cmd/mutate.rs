@@ -129,10 +129,7 @@ pub(crate) fn run(args: &Args) -> anyhow::Result<()> {
         let out = out
             .map(|out| if file == input { out.to_owned() } else { out.with_extension("mutants") });
         let batch = Batch { out, ..batch.clone() };
-        write(
-            &args.strategy,
-            &MutateRequest { file: file.to_owned(), dialect: args.dialect, batch },
-        )
+        write(&args.strategy, &MutateRequest::read(file, args.dialect, batch)?)
     })?;
     close_scripts(batch.out.as_deref());
     Ok(())

@@ -5,11 +5,14 @@ use std::path::PathBuf;
 
 use rayon::prelude::*;
 
-use super::destination::Destination;
+use super::destination::{write_one, write_stream};
+use super::place::new_folder;
 use msf_support::number::positive;
 
 /// How many scripts a thread makes at a time.
 const CHUNK: usize = 1024;
+/// What stands between scripts on standard output, so that a solver can read them all at once.
+const SEPARATOR: &str = "(reset)\n";
 
 /// How many scripts are to be made, and where they go. These arguments may come before or after the
 /// kind or strategy.
@@ -56,7 +59,8 @@ impl Batch {
         workspace: impl Fn() -> W + Sync,
         make: impl Fn(&mut W, usize, &mut String) -> anyhow::Result<()> + Sync,
     ) -> anyhow::Result<()> {
-        let destination = Destination::open(self.out.as_deref(), count)?;
+        self.out.as_deref().map_or(Ok(()), new_folder)?;
+        let digits = count.to_string().len().max(6);
         let pool = msf_support::threads::thread_pool(self.jobs.get())?;
         let jobs = pool.current_num_threads();
         // A round holds one chunk per thread in memory, and is written in order.
@@ -67,26 +71,46 @@ impl Batch {
                 let mut space = workspace();
                 let mut text = String::new();
                 for number in start..(start + CHUNK).min(count + 1) {
-                    if !destination.is_stream() {
-                        text.clear();
-                    } else if number > 1 {
-                        text.push_str(Destination::SEPARATOR);
+                    if self.out.is_none() && number > 1 {
+                        text.push_str(SEPARATOR);
                     }
                     make(&mut space, number, &mut text)?;
-                    if !destination.is_stream() {
-                        destination.write_file(number, &text)?;
+                    if let Some(folder) = &self.out {
+                        write_one(&folder.join(format!("{number:0digits$}.smt2")), &text)?;
+                        text.clear();
                     }
                 }
                 Ok(text)
             };
             let texts: Vec<String> =
                 pool.install(|| starts.par_iter().map(chunk).collect::<anyhow::Result<_>>())?;
-            if destination.is_stream() {
-                for text in &texts {
-                    Destination::write_stream(text)?;
-                }
+            if self.out.is_none() {
+                texts.iter().try_for_each(|text| write_stream(text))?;
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::commands::job::place::NotEmpty;
+
+    #[test]
+    fn files_are_numbered_and_never_overwritten() {
+        let scratch = tempfile::tempdir().expect("a temporary folder");
+        let folder = scratch.path().join("new");
+        let one = NonZeroUsize::MIN;
+        let batch = Batch { count: one, out: Some(folder.clone()), seed: 0, jobs: one };
+        let make = |(): &mut (), _: usize, text: &mut String| {
+            text.push_str("(check-sat)\n");
+            anyhow::Ok(())
+        };
+
+        batch.write_only(12, || (), make).expect("an empty folder");
+        let last = std::fs::read_to_string(folder.join("000012.smt2")).expect("the file");
+        assert_eq!(last, "(check-sat)\n");
+        assert!(batch.write(|| (), make).is_err_and(|error| error.is::<NotEmpty>()));
     }
 }

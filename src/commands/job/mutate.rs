@@ -2,7 +2,7 @@
 
 mod chains;
 
-use std::path::PathBuf;
+use std::path::Path;
 
 use anyhow::{Context as _, bail};
 
@@ -24,33 +24,37 @@ use msf_support::random::{FuzzRng, rng_for};
 /// The script to mutate, and how many mutants there are to be.
 #[derive(Debug)]
 pub(crate) struct MutateRequest {
-    /// The script, or - for standard input.
-    pub file: PathBuf,
-    /// The dialect of the file and of the mutants; as the file looks without one.
-    pub dialect: Option<Dialect>,
+    /// That of the file, for messages.
+    name: String,
+    /// The dialect of the file and of the mutants.
+    dialect: Dialect,
+    script: Script,
     /// How many, and where they go.
-    pub batch: Batch,
+    batch: Batch,
 }
 
 impl MutateRequest {
-    /// The name of the file, its dialect, and its script.
-    fn script(&self) -> anyhow::Result<(String, Dialect, Script)> {
-        let name = self.file.display().to_string();
-        let text = read_without_solver(&self.file)?;
-        let dialect = self.dialect.unwrap_or_else(|| dialect_of(&self.file, &text));
-        let script = parse_file(&self.file, &text, Some(dialect))?;
-        Ok((name, dialect, script))
+    /// Reads the script. Without a dialect, it has the one that it seems to have.
+    pub(crate) fn read(
+        file: &Path,
+        dialect: Option<Dialect>,
+        batch: Batch,
+    ) -> anyhow::Result<Self> {
+        let text = read_without_solver(file)?;
+        let dialect = dialect.unwrap_or_else(|| dialect_of(file, &text));
+        let script = parse_file(file, &text, Some(dialect))?;
+        Ok(MutateRequest { name: file.display().to_string(), dialect, script, batch })
     }
 }
 
-/// Writes mutants of the script in `file` that `mutate` makes; it gives `false` if there is nothing
+/// Writes mutants of the script that `mutate` makes; it gives `false` if there is nothing
 /// to mutate.
 pub(crate) fn write_mutants(
     request: &MutateRequest,
     mutate: impl Fn(&mut Script, &mut FuzzRng, &Context<'_>) -> bool + Sync,
 ) -> anyhow::Result<()> {
-    let (name, dialect, seed) = request.script()?;
-    let seed = normalise_seed(&seed).with_context(|| name.clone())?;
+    let &MutateRequest { ref name, dialect, .. } = request;
+    let seed = normalise_seed(&request.script).with_context(|| name.clone())?;
     let fragment = fragment_of(&seed, dialect);
     let grammar = grammar(&fragment);
     let context = Context { fragment: &fragment, grammar: grammar.as_ref() };
@@ -67,17 +71,13 @@ pub(crate) fn write_mutants(
 /// Rounds that may give no script before there is none.
 const BARREN_ROUNDS: u32 = 3;
 
-/// Writes STORM's scripts from the seed in `file`.
+/// Writes STORM's scripts from the seed.
 pub(crate) fn write_storm(request: &MutateRequest, storm: StormParameters) -> anyhow::Result<()> {
-    let (name, dialect, seed) = request.script()?;
+    let &MutateRequest { ref name, dialect, batch: Batch { seed, .. }, .. } = request;
     let StormParameters { incremental, .. } = storm;
-    let settings = StormSettings {
-        bounds: storm.bounds(),
-        incremental,
-        scripts: Some(u32::MAX),
-        seed: request.batch.seed,
-    };
-    let seeds = vec![(name.clone(), seed)];
+    let settings =
+        StormSettings { bounds: storm.bounds(), incremental, scripts: Some(u32::MAX), seed };
+    let seeds = vec![(name.clone(), request.script.clone())];
     let source = Storm::new(&seeds, settings);
     let first = (0..BARREN_ROUNDS).find_map(|round| source.cases(0, round).transpose());
     first.with_context(|| {

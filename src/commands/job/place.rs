@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf, absolute};
 
 use anyhow::ensure;
 
-use super::destination::{Destination, OutputError};
 use crate::defects::results::{is_script, is_standard_input, scripts_at};
 use msf_smt::text::list_included;
 use msf_smt::text::log::find_origin;
+use msf_support::failure::NotWritten;
 use msf_support::storage::file::is_unfinished;
 
 /// Whether both are the same file or folder, by whatever names; not so if one does not exist.
@@ -87,16 +87,22 @@ pub(crate) fn first_free(stem: &str) -> PathBuf {
     paths.find(|path| !path.exists()).unwrap_or_else(|| stem.into())
 }
 
+/// A folder for results has files already: a usage error.
+#[derive(Debug, thiserror::Error)]
+#[error("{} is not empty: choose a new folder for --out", .0.display())]
+pub(super) struct NotEmpty(PathBuf);
+
 /// Makes a new folder for results.
 ///
 /// # Errors
 /// A folder that has files already, so that nothing is ever overwritten, or that cannot be made.
 pub(crate) fn new_folder(path: &Path) -> anyhow::Result<()> {
-    match Destination::open(Some(path), 0) {
-        Ok(_) => Ok(()),
-        Err(OutputError::Write(error)) => Err(error.into()),
-        Err(error) => Err(error.into()),
+    let failed = |source| NotWritten { path: path.to_owned(), source };
+    fs::create_dir_all(path).map_err(failed)?;
+    if fs::read_dir(path).map_err(failed)?.next().is_some() {
+        return Err(NotEmpty(path.to_owned()).into());
     }
+    Ok(())
 }
 
 /// Names that are tried before one is taken that is not free: more than anybody leaves lying about.

@@ -7,7 +7,6 @@ use anyhow::{Context, bail};
 use super::{MutateRequest, fragment_of};
 use crate::defects::hunt::parameters::MutantParameters;
 use msf_smt::operator::type_aware::{Chain, Seed, Settings, Way};
-use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::printer::{PrintOptions, print_into};
 use msf_solvers::solver::fragments::readable_fragment;
@@ -48,13 +47,13 @@ impl TypeAware {
 
     /// Writes mutants of the script in the file.
     pub(crate) fn write(&self, request: &MutateRequest, way: Way) -> anyhow::Result<()> {
-        let (name, dialect, script) = request.script()?;
+        let &MutateRequest { ref name, dialect, ref script, .. } = request;
         let fragment =
-            self.fragment()?.unwrap_or_else(|| fragment_of(&script, dialect).in_logic("ALL"));
-        let seed = Seed::of(&script, &fragment).with_context(|| name.clone())?;
+            self.fragment()?.unwrap_or_else(|| fragment_of(script, dialect).in_logic("ALL"));
+        let seed = Seed::of(script, &fragment).with_context(|| name.clone())?;
         let chains = self.chains.settings(way, request.batch.seed)?;
         if chains.exhaustive {
-            return all(request, &seed, &chains.mutation, dialect, &name);
+            return all(request, &seed, &chains.mutation);
         }
         let options = PrintOptions::default();
         let walk = || Walk {
@@ -109,13 +108,8 @@ impl<'a> Walk<'a> {
 const ATTEMPTS: usize = 16;
 
 /// Writes the mutants that are one step away, at most as many as are asked for.
-fn all(
-    request: &MutateRequest,
-    seed: &Seed,
-    settings: &Settings,
-    dialect: Dialect,
-    name: &str,
-) -> anyhow::Result<()> {
+fn all(request: &MutateRequest, seed: &Seed, settings: &Settings) -> anyhow::Result<()> {
+    let &MutateRequest { ref name, dialect, .. } = request;
     let wanted = request.batch.count.get();
     let mut one_step = seed.one_step(settings);
     let numbers: Vec<u64> = (0..one_step.count())
