@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::Context;
+use clap::{Args, Command, Id};
 
 use super::closing::{offer, see};
 use crate::commands::exit::Status;
@@ -126,7 +127,7 @@ pub(crate) struct HuntArgs {
     pub out: Option<PathBuf>,
     /// Continue the hunt in DIR; only the stop conditions, --jobs, --profiles and --lists may
     /// change
-    #[arg(long, value_name = "DIR", conflicts_with_all = FIXED_ON_RESUME, help_heading = OUTPUT)]
+    #[arg(long, value_name = "DIR", conflicts_with_all = fixed_on_resume(), help_heading = OUTPUT)]
     pub resume: Option<PathBuf>,
     /// How to reduce findings
     #[arg(long, value_enum, default_value_t = Minimise::Both, help_heading = OUTPUT)]
@@ -157,60 +158,27 @@ pub(crate) struct HuntArgs {
 }
 
 /// What decides the course of a hunt, and cannot change when it goes on.
-const FIXED_ON_RESUME: [&str; 52] = [
-    "seeds",
-    "strategy",
-    "solvers",
-    "options",
-    "check_sat_using",
-    "out",
-    "until",
-    "limit",
-    "shuffle",
-    "models_from",
-    "depth",
-    "assertions",
-    "incremental",
-    "chain",
-    "exhaustive",
-    "operators",
-    "more_arguments",
-    "neighbours",
-    "new_assertions",
-    "exchange",
-    "generator",
-    "together",
-    "min_variables",
-    "max_variables",
-    "min_constants",
-    "max_constants",
-    "min_width",
-    "max_width",
-    "references",
-    "min_arrays",
-    "max_arrays",
-    "min_reads",
-    "max_reads",
-    "min_writes",
-    "max_writes",
-    "min_array_equalities",
-    "max_array_equalities",
-    "min_functions",
-    "max_functions",
-    "min_predicates",
-    "max_predicates",
-    "min_arguments",
-    "max_arguments",
-    "division",
-    "overflows",
-    "compact",
-    "structure",
-    "clauses",
-    "max_assertions",
-    "written_out",
-    "minimise",
-    "seed",
-];
+fn fixed_on_resume() -> Vec<Id> {
+    let own = [
+        "seeds",
+        "strategy",
+        "solvers",
+        "options",
+        "check_sat_using",
+        "out",
+        "until",
+        "limit",
+        "shuffle",
+        "models_from",
+    ];
+    let parameters = StormParameters::augment_args(Command::new("hunt"));
+    let parameters = FormulaParameters::augment_args(MutantParameters::augment_args(parameters));
+
+    let mut fixed = Vec::from(own.map(Id::from));
+    fixed.extend(parameters.get_arguments().map(|argument| argument.get_id().clone()));
+    fixed.extend(["minimise", "seed"].map(Id::from));
+    fixed
+}
 
 impl HuntArgs {
     /// What is asked for.
@@ -291,8 +259,6 @@ pub(crate) fn run(
 mod tests {
     use std::collections::BTreeSet;
 
-    use clap::{Args, Command};
-
     use super::*;
 
     #[test]
@@ -304,6 +270,6 @@ mod tests {
         let all = command.get_arguments().map(|argument| argument.get_id().as_str());
         let fixed: BTreeSet<&str> =
             all.filter(|name| !changeable.contains(name) && !printing.contains(name)).collect();
-        assert_eq!(fixed, BTreeSet::from(FIXED_ON_RESUME));
+        assert_eq!(fixed, fixed_on_resume().iter().map(Id::as_str).collect::<BTreeSet<_>>());
     }
 }

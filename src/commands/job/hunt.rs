@@ -128,7 +128,9 @@ impl Begun {
         let console = Console::new(args.jobs.get());
         let names: Vec<&str> = provers.iter().map(|prover| prover.name()).collect();
         console.title(&format!("{}, seed {}", names.join(", "), args.seed));
+        let mut state = State { tally: before.tally.clone(), position: before.position };
         let display = Display::new(&console, seeds, args, before);
+        display.stands(&state, before.defects.iter());
         let screening = args.screening();
         let plan = Plan {
             scripts: args.scripts(),
@@ -144,7 +146,6 @@ impl Begun {
 
         // This keeps the root of the scratch folders, which each run would otherwise make and remove.
         let _scratch = Scratch::new()?;
-        let mut state = State { tally: before.tally.clone(), position: before.position };
         let hunted = interrupt.until(deadline, |halt| {
             let check = AnswerCheck { provers: &provers, limit: args.limit(), interrupt: halt };
             let mut keeping = Keeping::open(self, check, &display)?;
@@ -162,13 +163,9 @@ impl Begun {
             state.tally.warnings().iter().for_each(|it| console.warn(&format!("warning: {it}")));
         }
         seeds.last_note().iter().for_each(|note| console.warn(note));
-        let has_timeouts = |tally: &Tally| {
-            tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()))
-        };
-        if matches!(
-            (&screening, &hunted),
-            (Screening::Adaptive(_), Ok((outcome, _))) if has_timeouts(&outcome.tally)
-        ) {
+        if let (Screening::Adaptive(_), Ok((outcome, _))) = (&screening, &hunted)
+            && outcome.tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()))
+        {
             console.say(
                 "the hunt gave slower scripts up early, as timeouts; a new hunt with --limit \
                  gives each the same time",

@@ -36,12 +36,7 @@ impl<'a> Display<'a> {
             status.elapsed = Duration::try_from_secs_f64(before.wall_seconds).unwrap_or_default();
             status.time = args.time;
         });
-        let display = Display { console, seeds, budget: args.budget };
-        display.stands(
-            &State { tally: before.tally.clone(), position: before.position },
-            before.defects.iter(),
-        );
-        display
+        Display { console, seeds, budget: args.budget }
     }
 
     /// Whichever thread has asked the solvers tells their answers.

@@ -1,12 +1,10 @@
-//! The file of `--lists`: read, given to the solvers, and told as it would be without one.
+//! The file of `--lists`: read, and told as it would be without one.
 
-use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::Context;
 
-use crate::defects::hunt::lists::{Lists, Texts};
-use crate::defects::oracle::prover::InstalledProver;
+use crate::defects::hunt::lists::Lists;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::provision::{Cache, known_profiles};
 
@@ -33,15 +31,6 @@ pub(super) fn read(file: Option<&Path>) -> anyhow::Result<Lists> {
     Ok(Lists::read(&text, &name)?)
 }
 
-/// The solvers, whose outputs are read by the lists.
-pub(super) fn applied(lists: &Lists, provers: Vec<InstalledProver>) -> Vec<InstalledProver> {
-    let apply = |prover: InstalledProver| {
-        let texts = lists.of(&prover.solver().spec);
-        prover.with_texts(&texts.crash, &texts.ignore)
-    };
-    provers.into_iter().map(apply).collect()
-}
-
 /// The lists that hold, as a file: what is built in, of the profiles, and of the user's file.
 pub(crate) fn lists_in_force(
     file: Option<&Path>,
@@ -50,13 +39,9 @@ pub(crate) fn lists_in_force(
     let mut lists = read(file)?;
     lists.all.crash.splice(0..0, Answer::crash_messages().iter().map(|&text| text.to_owned()));
     let profiles = known_profiles(profiles, &Cache::locate()?)?;
-    let of_profiles: BTreeMap<&str, &[String]> = profiles
-        .iter()
-        .map(|profile| (profile.name.as_str(), profile.crashes.as_slice()))
-        .collect();
-    for (name, crashes) in of_profiles.into_iter().filter(|(_, crashes)| !crashes.is_empty()) {
-        let texts: &mut Texts = lists.solver.entry(name.to_owned()).or_default();
-        texts.crash.splice(0..0, crashes.iter().cloned());
+    for profile in profiles.iter().filter(|profile| !profile.crashes.is_empty()) {
+        let texts = lists.solver.entry(profile.name.clone()).or_default();
+        texts.crash.splice(0..0, profile.crashes.iter().cloned());
     }
     let text = toml::to_string_pretty(&lists).context("the lists cannot be printed")?;
     Ok(format!("{HEAD}\n{text}"))

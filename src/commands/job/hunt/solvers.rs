@@ -5,7 +5,6 @@ use std::path::Path;
 use anyhow::Context;
 
 use super::HuntRequest;
-use super::lists::applied;
 use crate::commands::job::solvers::provers;
 use crate::defects::hunt::configurations::{Configurations, OptionSets};
 use crate::defects::hunt::lists::Lists;
@@ -32,26 +31,26 @@ impl Solvers {
         interrupt: &Interrupt,
     ) -> anyhow::Result<Solvers> {
         let sets = option_sets(args.options.as_deref(), &args.solvers)?;
-        let numbered = args.solvers.iter().enumerate();
         let share = args.check_sat_using;
-        let specs: Vec<(usize, SolverSpec)> = numbered
-            .flat_map(|(number, solver)| {
-                let plain = sets.of(solver);
-                let by_tactic = if share > 0.0 { by_tactics(&plain, profiles) } else { Vec::new() };
-                plain.into_iter().chain(by_tactic).map(move |spec| (number, spec))
-            })
-            .collect();
-        let wanted: Vec<SolverSpec> = specs.iter().map(|(_, spec)| spec.clone()).collect();
-        let installed = provers(&wanted, profiles, interrupt)?;
-        let numbers = specs.into_iter().map(|(number, _)| number);
-        let (numbers, kept): (Vec<usize>, Vec<InstalledProver>) =
-            distinct(numbers.zip(installed).collect()).into_iter().unzip();
-        let by_tactic = |prover: &InstalledProver| prover.solver().spec.tactic().is_some();
-        let numbers: Vec<(usize, bool)> =
-            numbers.into_iter().zip(kept.iter().map(by_tactic)).collect();
+        let mut wanted = Vec::new();
+        for (number, solver) in args.solvers.iter().enumerate() {
+            let mut specs = sets.of(solver);
+            if share > 0.0 {
+                specs.extend(by_tactics(&specs, profiles));
+            }
+            wanted.extend(provers(&specs, profiles, interrupt)?.into_iter().map(|it| (number, it)));
+        }
+
+        let mut numbers = Vec::new();
+        let mut provers = Vec::new();
+        for (number, prover) in distinct(wanted) {
+            let texts = lists.of(&prover.solver().spec);
+            numbers.push((number, prover.solver().spec.tactic().is_some()));
+            provers.push(prover.with_texts(&texts.crash, &texts.ignore));
+        }
         let configurations = (args.options.is_some() || share > 0.0)
             .then(|| Configurations::new(&numbers, share, args.seed));
-        Ok(Solvers { provers: applied(lists, kept), configurations })
+        Ok(Solvers { provers, configurations })
     }
 }
 
