@@ -23,36 +23,22 @@ const START: &str = "  mulstringfuzz setup z3 cvc5 z3seq cvc4
 The first command downloads solvers. The second searches for scripts on which
 Z3 is slow and cvc5 is not. For your own queries, see `compare -h`.";
 
-/// The heading of clap's own `help`, and of any subcommand that no task lists.
-const OTHER: &str = "Other";
 /// Clap adds this subcommand only when it builds the command.
-const HELP: (&str, &str) = ("help", "Print this message or the help of a subcommand");
+const OTHER: (&str, &[&str]) = ("Other", &["help"]);
+const ABOUT_HELP: &str = "Print this message or the help of a subcommand";
 
 /// The command with a help page that groups its subcommands.
 pub(super) fn grouped(command: Command) -> Command {
-    let row = |it: &Command| {
-        (it.get_name().to_owned(), it.get_about().map_or_default(ToString::to_string))
-    };
-    let listed = TASKS.map(|(task, names)| {
-        (
-            task,
-            names
-                .iter()
-                .filter_map(|name| command.find_subcommand(name))
-                .map(row)
-                .collect::<Vec<_>>(),
-        )
-    });
-    let others =
-        ungrouped(&command).map(row).chain([(HELP.0.to_owned(), HELP.1.to_owned())]).collect();
     let width = command.get_subcommands().map(|it| it.get_name().len()).max().unwrap_or_default();
     let (header, literal) = (command.get_styles().get_header(), command.get_styles().get_literal());
     // Scripts read the names from `Commands:` to the next empty line, each after two spaces, as in
     // `tests/releases/scenario.sh`.
     let mut list = format!("{header}Commands:{header:#}\n");
-    for (task, rows) in listed.into_iter().chain([(OTHER, others)]) {
+    for (task, names) in TASKS.into_iter().chain([OTHER]) {
         let _ = writeln!(list, " {header}{task}:{header:#}");
-        for (name, about) in rows {
+        for name in names {
+            let about = command.find_subcommand(name).and_then(Command::get_about);
+            let about = about.map_or_else(|| ABOUT_HELP.to_owned(), ToString::to_string);
             let _ = writeln!(list, "  {literal}{name:width$}{literal:#}  {about}");
         }
     }
@@ -61,11 +47,6 @@ pub(super) fn grouped(command: Command) -> Command {
          {START}\n\n{list}\n{header}Options:{header:#}\n{{options}}{{after-help}}"
     );
     command.help_template(template)
-}
-
-fn ungrouped(command: &Command) -> impl Iterator<Item = &Command> {
-    let has_task = |name: &str| TASKS.iter().any(|(_, names)| names.contains(&name));
-    command.get_subcommands().filter(move |it| !it.is_hide_set() && !has_task(it.get_name()))
 }
 
 #[cfg(test)]
@@ -82,14 +63,6 @@ mod tests {
         defined.sort_unstable();
         listed.sort_unstable();
         assert_eq!(listed, defined, "add each new subcommand to TASKS");
-    }
-
-    #[test]
-    fn a_subcommand_without_a_task_is_still_listed() {
-        let help = grouped(Command::new("a").subcommand(Command::new("fresh").about("New")))
-            .render_help()
-            .to_string();
-        assert!(help.contains(" Other:\n  fresh  New\n  help "), "{help}");
     }
 
     #[test]

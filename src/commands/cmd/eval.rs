@@ -26,9 +26,5 @@ pub(crate) fn run(args: &Args, verbose: u8, out: &mut dyn Write) -> anyhow::Resu
         Some(model) if !request.search => job::run(request, model, verbose > 0)?,
         _ => job::search(&request.file, &request.theory)?,
     };
-    // A reader that closes the pipe early, such as `head`, is no error.
-    match out.write_all(&report) {
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => Err(error.into()),
-        _ => Ok(()),
-    }
+    Ok(out.write_all(&report)?)
 }

@@ -41,6 +41,6 @@ pub(crate) fn run(
     if interrupt.exit_on_next_signal() {
         return Ok(Status::Interrupted);
     }
-    traces.compare().print(args.json, output).context("cannot write the result")?;
+    traces.print(args.json, output).context("cannot write the result")?;
     Ok(Status::Done)
 }

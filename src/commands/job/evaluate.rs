@@ -12,7 +12,7 @@ use std::time::Duration;
 use serde::Serialize;
 
 use crate::commands::job::input::{read_script, split_file, with_query};
-use crate::commands::job::instrumented::{soft_limit, twin_or_reason};
+use crate::commands::job::instrumented::{for_evaluation, soft_limit};
 use crate::defects::oracle::prover::{InstalledProver, Prover, Question};
 use crate::defects::results::scripts_at;
 use msf_smt::smtlib::canonical::canonical_hash;
@@ -196,19 +196,13 @@ fn read_all(args: &EvaluateRequest) -> (Vec<Input>, Vec<Option<Entry>>) {
         Some(Entry::Failed { file: file.to_owned(), error })
     };
     for path in &args.files {
-        let files = match scripts_at(path) {
-            Ok(files) if files.is_empty() => {
-                let nothing = anyhow::anyhow!("{} contains no .smt2 files", path.display());
-                entries.push(failed(path, &nothing));
-                continue;
-            }
-            Ok(files) => files,
-            Err(error) => {
-                entries.push(failed(path, &error));
-                continue;
-            }
-        };
-        for file in files.into_iter().flat_map(split_file) {
+        let files = scripts_at(path).and_then(|files| {
+            anyhow::ensure!(!files.is_empty(), "{} contains no .smt2 files", path.display());
+            Ok(files)
+        });
+        entries.extend(files.as_ref().err().map(|error| failed(path, error)));
+
+        for file in files.unwrap_or_default().into_iter().flat_map(split_file) {
             match read_script(&file)
                 .and_then(|(script, bytes)| Ok((with_query(&file, script)?, bytes)))
             {
@@ -236,14 +230,8 @@ fn evaluate(
         .collect();
     evaluate_batch(evaluator, &scripts, pool, interrupt, &mut |evaluated| {
         let Some(input) = inputs.get(evaluated.bred.id.0 as usize) else { return };
-        if let Some(entry) = entries.get_mut(input.index) {
-            *entry = Some(Entry::Evaluated(Box::new(row_of(
-                &input.file,
-                input.bytes,
-                &evaluated,
-                evaluator,
-            ))));
-        }
+        let row = row_of(input, &evaluated, evaluator);
+        entries[input.index] = Some(Entry::Evaluated(Box::new(row)));
     })?;
     for input in inputs.iter().filter(|input| input.script.queries().nth(1).is_some()) {
         if let Some(Some(Entry::Evaluated(row))) = entries.get_mut(input.index) {
@@ -253,13 +241,8 @@ fn evaluate(
                 (&evaluator.target, &mut row.target_answers),
                 (&evaluator.reference, &mut row.reference_answers),
             ] {
-                answers.extend(
-                    InstalledProver::new(solver.clone())
-                        .ask(&question, interrupt)?
-                        .answers(&input.script)
-                        .iter()
-                        .map(Answer::name),
-                );
+                let reply = InstalledProver::new(solver.clone()).ask(&question, interrupt)?;
+                answers.extend(reply.answers(&input.script).iter().map(Answer::name));
             }
         }
     }
@@ -282,13 +265,7 @@ fn evaluator(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Ev
     let solver = match &args.instrumented {
         _ if args.no_coverage => None,
         Some(spec) => Some(find(spec, &profiles, &cache)?),
-        None => match twin_or_reason(&target, &profiles, &cache)? {
-            Ok(twin) => Some(twin),
-            Err([why, hint]) => {
-                say!("{why}: coverage is not measured ({hint})");
-                None
-            }
-        },
+        None => for_evaluation(&target, &profiles, &cache)?,
     };
     let instrumented = solver
         .map(|solver| Instrumented::open(solver, &cache.folder().join("coverage"), interrupt))
@@ -308,7 +285,7 @@ fn evaluator(args: &EvaluateRequest, interrupt: &Interrupt) -> anyhow::Result<Ev
     Ok(Evaluator { target, reference, observe, limit: args.limit, timings: 1, frugal: false })
 }
 
-fn row_of(file: &Path, bytes: u64, evaluated: &Evaluated, evaluator: &Evaluator) -> Row {
+fn row_of(input: &Input, evaluated: &Evaluated, evaluator: &Evaluator) -> Row {
     let Evaluated { observation, t_score, complexity, valid, .. } = evaluated;
     let map = evaluator.observe.instrumented.as_ref().map(|instrumented| &*instrumented.map);
     let score = |map: &CoverageMap| {
@@ -316,7 +293,7 @@ fn row_of(file: &Path, bytes: u64, evaluated: &Evaluated, evaluator: &Evaluator)
         observation.coverage.as_ref().map(|counts| reward(counts, &archive, Mode::default()))
     };
     Row {
-        file: file.to_owned(),
+        file: input.file.clone(),
         valid: *valid,
         target_result: observation.target.answer.name(),
         target_seconds: seconds_of(&observation.target, evaluator.limit),
@@ -329,7 +306,7 @@ fn row_of(file: &Path, bytes: u64, evaluated: &Evaluated, evaluator: &Evaluator)
         coverage_score: map.and_then(score),
         lines_covered: observation.coverage.as_ref().map(|counts| counts.len()),
         complexity: *complexity,
-        bytes,
+        bytes: input.bytes,
         trace_lines: observation.trace.as_ref().map(|trace| trace.len()),
         detail: observation.target.answer.detail().to_owned(),
     }

@@ -63,7 +63,25 @@ impl SolverList {
 
     /// Prints the list.
     pub(crate) fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
-        print(&self.rows, json, output)
+        if json {
+            return crate::commands::job::write_json(output, &self.rows);
+        }
+
+        writeln!(
+            output,
+            "{:<12} {:<10} {:<14} {:<11} summary",
+            "name", "version", "health", "dialect"
+        )?;
+        for Row { name, version, health, path, dialect, summary, rejects, .. } in &self.rows {
+            writeln!(output, "{name:<12} {version:<10} {health:<14} {dialect:<11} {summary}")?;
+            if let Some(path) = path {
+                writeln!(output, "  {}", path.display())?;
+            }
+            for (family, operators) in rejects {
+                writeln!(output, "  rejects {family}: {}", operators.join(" "))?;
+            }
+        }
+        Ok(())
     }
 
     /// Checks that all that were asked for by name can be used.
@@ -101,75 +119,33 @@ fn row(
     cache: &Cache,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Row> {
-    if spec.is_path() {
-        return Ok(of_path(spec, profiles, cache, interrupt)?);
-    }
-    let (profile, version) = profiles.get(spec)?;
-    let mut row = Row {
-        name: profile.name,
-        version: version.to_string(),
-        health: String::new(),
-        path: None,
-        dialect: profile.dialect.to_string(),
-        instrumented: profile.instrumented.is_some(),
-        summary: profile.summary,
-        rejects: profile.rejects,
-    };
-    row.health = match find(spec, profiles, cache) {
+    let found = find(spec, profiles, cache);
+    let path = found.as_ref().ok().map(|solver| solver.executable.clone());
+    let health = match &found {
         Ok(solver) => {
-            row.version = solver.version.to_string();
-            row.path = Some(solver.executable.clone());
-            probe(&solver, interrupt).map_or_else(|error| error.to_string(), |()| OK.to_owned())
+            probe(solver, interrupt).map_or_else(|error| error.to_string(), |()| OK.to_owned())
         }
         Err(ProvisionError::NotInstalled { .. }) => NOT_INSTALLED.to_owned(),
         Err(error) => error.to_string(),
     };
-    Ok(row)
-}
 
-/// The row of an executable that was named by its path.
-fn of_path(
-    spec: &SolverSpec,
-    profiles: &Profiles,
-    cache: &Cache,
-    interrupt: &Interrupt,
-) -> Result<Row, ProvisionError> {
-    let solver = find(spec, profiles, cache)?;
-    let health =
-        probe(&solver, interrupt).map_or_else(|error| error.to_string(), |()| OK.to_owned());
+    let (name, profile, version) = if spec.is_path() {
+        let solver = found?;
+        (solver.spec.name, solver.profile, solver.version)
+    } else {
+        let (profile, version) = profiles.get(spec)?;
+        (profile.name.clone(), profile, found.map_or(version, |solver| solver.version))
+    };
     Ok(Row {
-        name: solver.spec.name.clone(),
-        version: solver.version.to_string(),
+        name,
+        version: version.to_string(),
         health,
-        path: Some(solver.executable.clone()),
-        dialect: solver.profile.dialect.to_string(),
-        instrumented: false,
-        summary: solver.profile.summary,
-        rejects: solver.profile.rejects,
+        path,
+        dialect: profile.dialect.to_string(),
+        instrumented: profile.instrumented.is_some() && !spec.is_path(),
+        summary: profile.summary,
+        rejects: profile.rejects,
     })
-}
-
-fn print(rows: &[Row], json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
-    if json {
-        crate::commands::job::write_json(output, rows)?;
-        return Ok(());
-    }
-    writeln!(
-        output,
-        "{:<12} {:<10} {:<14} {:<11} summary",
-        "name", "version", "health", "dialect"
-    )?;
-    for row in rows {
-        let Row { name, version, health, path, dialect, summary, rejects, instrumented: _ } = row;
-        writeln!(output, "{name:<12} {version:<10} {health:<14} {dialect:<11} {summary}")?;
-        if let Some(path) = path {
-            writeln!(output, "  {}", path.display())?;
-        }
-        for (family, operators) in rejects {
-            writeln!(output, "  rejects {family}: {}", operators.join(" "))?;
-        }
-    }
-    Ok(())
 }
 
 #[cfg(test)]
@@ -188,7 +164,7 @@ mod tests {
             "cvc4@1.8 is not installed; run: mulstringfuzz setup \"cvc4@1.8\""
         );
         let mut table = Vec::new();
-        print(&[row], false, &mut table).expect("print");
+        SolverList { rows: vec![row], is_named: false }.print(false, &mut table).expect("print");
         let table = String::from_utf8_lossy(&table).into_owned();
         assert!(
             table.contains("not installed") && table.contains("rejects strings: str.to_lower"),

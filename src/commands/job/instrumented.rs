@@ -7,6 +7,7 @@ use anyhow::Context;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::profile::Profiles;
 use msf_solvers::solver::provision::{Cache, ProvisionError, find};
+use msf_support::stderr::say;
 
 /// What to do without it.
 const NO_COVERAGE: &str = "coverage needs an instrumented target (or choose --variant no-coverage)";
@@ -19,7 +20,7 @@ fn instrumented_twin(
     target: &Solver,
     profiles: &Profiles,
     cache: &Cache,
-) -> anyhow::Result<Option<Solver>> {
+) -> Result<Option<Solver>, ProvisionError> {
     let twin = target.instrumented_twin();
     if twin.is_path() || profiles.get(&twin).is_err() {
         return Ok(None);
@@ -27,31 +28,34 @@ fn instrumented_twin(
     match find(&twin, profiles, cache) {
         // The lines of another version are not the target's, unless the user says so.
         Err(ProvisionError::OneVersion { .. }) => Ok(None),
-        found => Ok(Some(found?)),
+        found => found.map(Some),
     }
 }
 
-/// The same, or why there is none and what to do about it.
-pub(crate) fn twin_or_reason(
+fn describe_lack(target: &Solver, consequence: &str) -> String {
+    format!(
+        "no instrumented build of {} is known: {consequence} (pass --instrumented SOLVER to \
+         measure coverage)",
+        target.label()
+    )
+}
+
+/// The same for `evaluate`, which says why there is none and what to do about it.
+pub(crate) fn for_evaluation(
     target: &Solver,
     profiles: &Profiles,
     cache: &Cache,
-) -> anyhow::Result<Result<Solver, [String; 2]>> {
+) -> Result<Option<Solver>, ProvisionError> {
+    let twin = target.instrumented_twin();
     match instrumented_twin(target, profiles, cache) {
-        Ok(Some(twin)) => Ok(Ok(twin)),
-        Ok(None) => Ok(Err([
-            format!("no instrumented build of {} is known", target.label()),
-            "pass --instrumented SOLVER to measure coverage".to_owned(),
-        ])),
-        Err(error) if matches!(error.downcast_ref(), Some(ProvisionError::NotInstalled { .. })) => {
-            let twin = target.instrumented_twin();
-            Ok(Err([
-                format!("{twin} is not built"),
-                format!("mulstringfuzz setup {twin} builds it, once"),
-            ]))
-        }
-        Err(error) => Err(error),
+        Ok(None) => say!("{}", describe_lack(target, "coverage is not measured")),
+        Err(ProvisionError::NotInstalled { .. }) => say!(
+            "{twin} is not built: coverage is not measured (mulstringfuzz setup {twin} builds it, \
+             once)"
+        ),
+        found => return found,
     }
+    Ok(None)
 }
 
 /// The same for a run that names none; a run that goes on without says so in `notes`.
@@ -65,15 +69,11 @@ pub(crate) fn for_run(
     cache: &Cache,
     notes: &mut Vec<String>,
 ) -> anyhow::Result<Option<Solver>> {
-    // Fails where one is described, and not installed.
-    instrumented_twin(target, profiles, cache).context(NO_COVERAGE)?;
-    match twin_or_reason(target, profiles, cache)? {
-        Ok(twin) => Ok(Some(twin)),
-        Err([why, hint]) => {
-            notes.push(format!("{why}: the run continues without coverage ({hint})"));
-            Ok(None)
-        }
+    let twin = instrumented_twin(target, profiles, cache).context(NO_COVERAGE)?;
+    if twin.is_none() {
+        notes.push(describe_lack(target, "the run continues without coverage"));
     }
+    Ok(twin)
 }
 
 /// The limit that observed runs of `solver` give themselves: the one `asked` for, or what it

@@ -102,7 +102,7 @@ pub(crate) struct Traces {
 
 impl Traces {
     /// Compares them exactly. If that takes long, it first says how long.
-    pub(crate) fn compare(self) -> Compared {
+    fn compare(&self) -> Row {
         let comparison = Comparison::of(&self.first, &self.second);
         let lines = (self.first.len(), self.second.len());
         if comparison.work() > LARGE_WORK {
@@ -110,29 +110,34 @@ impl Traces {
         }
         let common_lines = comparison.common_lines();
         let similarity = share(common_lines, lines);
-        Compared {
-            row: Row { similarity, common_lines, trace_lines_a: lines.0, trace_lines_b: lines.1 },
-            traces: self,
-        }
+        Row { similarity, common_lines, trace_lines_a: lines.0, trace_lines_b: lines.1 }
     }
-}
 
-/// Two traces and how alike they are.
-#[derive(Debug)]
-pub(crate) struct Compared {
-    row: Row,
-    traces: Traces,
-}
-
-impl Compared {
-    /// Prints the similarity, or the traces side by side if that is asked for.
+    /// Prints the similarity, with both traces side by side if that is asked for.
     pub(crate) fn print(&self, json: bool, output: &mut dyn Write) -> anyhow::Result<()> {
-        let Compared { row, traces: Traces { first, second, texts } } = self;
-        match texts {
-            Some(texts) => print_diff(row, first, second, texts, columns(), output),
-            None if json => crate::commands::job::write_json(output, row),
-            None => Ok(writeln!(output, "{:.6}", row.similarity)?),
+        let row = self.compare();
+        let Row { similarity, common_lines, .. } = row;
+        let texts = match &self.texts {
+            Some(texts) => texts,
+            None if json => return crate::commands::job::write_json(output, &row),
+            None => return Ok(writeln!(output, "{similarity:.6}")?),
+        };
+
+        let marked = side_by_side(&self.first, &self.second, texts, columns());
+        writeln!(
+            output,
+            "similarity {similarity:.6}: {} and {}, {common_lines} of them common",
+            counted(row.trace_lines_a as usize, "line"),
+            counted(row.trace_lines_b as usize, "line")
+        )?;
+        if marked.common < common_lines {
+            writeln!(
+                output,
+                "{} are marked: an optimal alignment of these traces would take too long",
+                marked.common
+            )?;
         }
+        Ok(output.write_all(marked.text.as_bytes())?)
     }
 }
 
@@ -302,34 +307,6 @@ fn kind(file: &Path) -> anyhow::Result<FileKind> {
     }
 }
 
-/// The numbers of lines, and both traces side by side in so many columns.
-fn print_diff(
-    row: &Row,
-    first: &Trace,
-    second: &Trace,
-    texts: &LineTexts,
-    columns: usize,
-    output: &mut dyn Write,
-) -> anyhow::Result<()> {
-    let marked = side_by_side(first, second, texts, columns);
-    let Row { similarity, common_lines, trace_lines_a, trace_lines_b } = row;
-    writeln!(
-        output,
-        "similarity {similarity:.6}: {} and {}, {common_lines} of them common",
-        counted(*trace_lines_a as usize, "line"),
-        counted(*trace_lines_b as usize, "line")
-    )?;
-    if marked.common < *common_lines {
-        writeln!(
-            output,
-            "{} are marked: an optimal alignment of these traces would take too long",
-            marked.common
-        )?;
-    }
-    output.write_all(marked.text.as_bytes())?;
-    Ok(())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -347,7 +324,7 @@ mod tests {
         let folder = tempfile::tempdir()?;
         let args = SimilarityRequest { max_lines, diff, ..request(folder.path(), first, second)? };
         let mut output = Vec::new();
-        traces(&args, &Interrupt::new())?.compare().print(false, &mut output)?;
+        traces(&args, &Interrupt::new())?.print(false, &mut output)?;
         Ok(String::from_utf8(output)?)
     }
 
@@ -376,7 +353,7 @@ mod tests {
         let similarity = |jobs| {
             let jobs = NonZeroUsize::new(jobs).unwrap();
             let args = SimilarityRequest { jobs, ..args.clone() };
-            names(&args, &Interrupt::new()).unwrap().compare().row.similarity
+            names(&args, &Interrupt::new()).unwrap().compare().similarity
         };
         assert!(similarity(2) < 1.0);
         assert_eq!(similarity(2), similarity(1));

@@ -1,16 +1,13 @@
 //! What counters are needed for, not counts of lines: each script is run once more, without a
 //! trace.
 
-use std::path::Path;
-
 use anyhow::Context;
 use parking_lot::Mutex;
 use rayon::prelude::*;
 
 use super::{EvaluateRequest, Input};
-use msf_smt::smtlib::script::Script;
 use msf_solvers::coverage::{CoverageTotals, CumulativeCoverage, write_data_folder};
-use msf_solvers::evaluate::{Evaluator, Instrumented};
+use msf_solvers::evaluate::Evaluator;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::provision::Cache;
 use msf_support::stderr::say;
@@ -27,8 +24,13 @@ pub(super) fn run_again(
     if let Some(folder) = &args.gcda {
         for Input { file, script, .. } in inputs {
             let folder = folder.join(file.file_stem().unwrap_or(file.as_os_str()));
-            write_coverage(evaluator, instrumented, script, &folder, interrupt)
-                .with_context(|| format!("cannot write the coverage of {}", file.display()))?;
+            let write = || {
+                let counters = evaluator.observe.counters(script, interrupt)?;
+                let counters = counters.context("the run left no counters")?;
+                let notes = instrumented.solver.notes().unwrap_or_default();
+                anyhow::Ok(write_data_folder(&counters, &instrumented.map, &notes, &folder)?)
+            };
+            write().with_context(|| format!("cannot write the coverage of {}", file.display()))?;
         }
     }
     if !args.totals {
@@ -47,18 +49,4 @@ pub(super) fn run_again(
     };
     pool.install(|| inputs.par_iter().try_for_each(add))?;
     Ok(Some(coverage.into_inner().totals()))
-}
-
-/// Runs a script once more, and writes what it covers as data files.
-fn write_coverage(
-    evaluator: &Evaluator,
-    instrumented: &Instrumented,
-    script: &Script,
-    folder: &Path,
-    interrupt: &Interrupt,
-) -> anyhow::Result<()> {
-    let counters =
-        evaluator.observe.counters(script, interrupt)?.context("the run left no counters")?;
-    let notes = instrumented.solver.notes().unwrap_or_default();
-    Ok(write_data_folder(&counters, &instrumented.map, &notes, folder)?)
 }
