@@ -245,10 +245,6 @@ fn proof_of_sat(truth: Truth, testimonies: &[Testimony]) -> Option<String> {
     Some(format!("{}'s model satisfies every assertion", holder.solver))
 }
 
-fn says(testimony: &Testimony, answer: &str) -> bool {
-    testimony.answers.iter().any(|each| each == answer)
-}
-
 fn crash(testimony: &Testimony) -> Option<Finding> {
     let (message, on) = testimony.crash()?;
     let when = match on {
@@ -284,7 +280,7 @@ fn wrong_model(testimony: &Testimony, all: &[Testimony], satisfiable: bool) -> O
     evidence.extend(testimony.own_refutation().map(|it| format!("its own check: {it}")));
 
     let does = "answers sat with a model that does not hold";
-    let opposed = all.iter().find(|other| says(other, "unsat")).filter(|_| !satisfiable);
+    let opposed = all.iter().find(|it| !satisfiable && it.answers.iter().any(|it| it == "unsat"));
     let Some(other) = opposed else {
         return Some(Finding::new(FindingKind::InvalidModel, &testimony.solver, does, evidence));
     };
@@ -321,14 +317,8 @@ fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
     let questions = testimonies.iter().map(|each| each.answers.len()).max()?;
     for question in 0..questions {
         let saying = |answer: &str| -> Vec<String> {
-            testimonies
-                .iter()
-                .filter(|each| {
-                    each.answers.get(question).is_some_and(|it| it == answer)
-                        && !each.model_is_wrong()
-                })
-                .map(|each| each.solver.clone())
-                .collect()
+            let counts = |it: &&Testimony| it.says(question, answer) && !it.model_is_wrong();
+            testimonies.iter().filter(counts).map(|it| it.solver.clone()).collect()
         };
         let (sat, unsat) = (saying("sat"), saying("unsat"));
         if sat.is_empty() || unsat.is_empty() {

@@ -64,12 +64,10 @@ impl AnswerCheck<'_> {
             }
             Caveat::Partial(_) => false,
         };
+        let of_script = |finding| Accusation { finding, query: None, alone: None };
         if Caveat::all_of(script).iter().any(excuses) {
             let crashes = findings.into_iter().filter(|finding| finding.kind == FindingKind::Crash);
-            return Ok((
-                crashes.map(|finding| Accusation { finding, query: None, alone: None }).collect(),
-                0.0,
-            ));
+            return Ok((crashes.map(of_script).collect(), 0.0));
         }
         let is_proved = truth == Truth::Satisfied
             || said.iter().any(|it| it.verdict == ModelVerdict::Satisfies);
@@ -80,7 +78,7 @@ impl AnswerCheck<'_> {
             let single = plain_query(script, query);
             let again = self.testimonies(&single)?;
             seconds += again.iter().map(Testimony::seconds).sum::<f64>();
-            let saying = |answer| said.iter().filter(move |it| says(it, query, answer));
+            let saying = |answer| said.iter().filter(move |it| it.says(query, answer));
             if let Some(proof) = again.iter().find(|it| it.verdict == ModelVerdict::Satisfies) {
                 let place = to_query(query, script.queries().count());
                 let why = format!(
@@ -113,7 +111,7 @@ impl AnswerCheck<'_> {
         let open = findings
             .into_iter()
             .filter(|finding| !(is_settled && finding.kind == FindingKind::Disagreement));
-        all.extend(open.map(|finding| Accusation { finding, query: None, alone: None }));
+        all.extend(open.map(of_script));
         Ok((all, seconds))
     }
 
@@ -154,7 +152,7 @@ impl AnswerCheck<'_> {
             );
             Some(wrong_unsat(&wrong.solver, 0, "", &proof, holder))
         };
-        Ok(said.iter().filter(|it| says(it, 0, "unsat")).filter_map(accuse).collect())
+        Ok(said.iter().filter(|it| it.says(0, "unsat")).filter_map(accuse).collect())
     }
 }
 
@@ -172,27 +170,20 @@ fn wrong_unsat(
     why: &str,
     holder: &Testimony,
 ) -> Accusation {
-    let finding = Finding {
-        kind: FindingKind::RefutationUnsoundness,
-        solvers: vec![solver.to_owned()],
-        because: format!("{solver} answers unsat{place}, but {why}"),
-        evidence: holder.model.lines().map(str::to_owned).collect(),
-    };
+    let does = format!("answers unsat{place}, but {why}");
+    let evidence = holder.model.lines().map(str::to_owned).collect();
+    let finding = Finding::new(FindingKind::RefutationUnsoundness, solver, &does, evidence);
     Accusation { finding, query: Some(query), alone: None }
 }
 
-fn says(testimony: &Testimony, query: usize, answer: &str) -> bool {
-    testimony.answers.get(query).is_some_and(|it| it == answer)
-}
-
 fn is_disputed(said: &[Testimony], query: usize) -> bool {
-    ["sat", "unsat"].iter().all(|answer| said.iter().any(|it| says(it, query, answer)))
+    ["sat", "unsat"].iter().all(|answer| said.iter().any(|it| it.says(query, answer)))
 }
 
 /// The queries with an `unsat` that another answer contradicts, or that the script's own options or
 /// tactics may have caused.
 fn doubtful(script: &Script, said: &[Testimony]) -> Vec<usize> {
-    let anybody = |query, answer| said.iter().any(|it| says(it, query, answer));
+    let anybody = |query, answer| said.iter().any(|it| it.says(query, answer));
     let places: Vec<usize> = script.queries().collect();
     let mut queries: Vec<usize> =
         (0..places.len()).filter(|&query| anybody(query, "unsat")).collect();

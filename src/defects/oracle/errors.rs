@@ -3,7 +3,6 @@
 use super::OracleError;
 use super::correctness::{Finding, FindingKind};
 use super::each_query::AnswerCheck;
-use super::model::is_question;
 use super::prover::{Prover, Question};
 use super::testimony::Testimony;
 use msf_smt::smtlib::script::Script;
@@ -40,7 +39,7 @@ impl AnswerCheck<'_> {
         seconds: &mut f64,
     ) -> Result<bool, OracleError> {
         let mut unasked = script.clone();
-        unasked.commands.retain(|it| !is_question(it));
+        unasked.commands.retain(|it| !it.is_query());
 
         let timed = prover.ask(&Question::new(&unasked, self.limit), self.interrupt)?.timed;
         *seconds += timed.cpu_seconds;

@@ -111,11 +111,6 @@ const OPTIONS_OF_OUTPUT: [&str; 5] = [
     ":verbosity",
 ];
 
-/// Whether a command asks whether the assertions hold, Z3's form with a tactic included.
-pub(crate) fn is_question(command: &Command) -> bool {
-    command.is_query()
-}
-
 /// Whether a command prints something that is no answer, or ends the script.
 fn only_prints(command: &Command) -> bool {
     match command {
@@ -228,15 +223,11 @@ pub(crate) fn questions_only(script: &Script) -> Script {
         )
     };
     script.commands.retain(|command| !is_remark(command) && !changes_meaning(command));
-    let mut questions = script.commands.iter().filter(|command| is_question(command));
-    if let (Some(only), None) = (questions.next().cloned(), questions.next())
-        && !script.is_incremental()
-        && !resets(&script)
-    {
-        script.commands.retain(|command| !is_question(command));
-        script.commands.push(only);
-    } else if !script.commands.iter().any(is_question) {
-        script.commands.push(Command::CheckSat);
+    let first = script.queries().next();
+    match first {
+        None => script.commands.push(Command::CheckSat),
+        Some(_) if script.is_incremental() || resets(&script) => {}
+        Some(only) => script.commands[only..].rotate_left(1),
     }
     script
 }
@@ -278,9 +269,7 @@ pub(crate) fn asking_for_model(script: &Script) -> Option<Script> {
 /// stay.
 pub(crate) fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> {
     let assumes = |command: &Command| matches!(command, Command::CheckSatAssuming(_));
-    let questions = script.commands.iter().filter(|command| is_question(command)).count();
     if !how.can_be_asked()
-        || questions > 1
         || script.is_incremental()
         || resets(script)
         || has_unknown_meaning(script)
@@ -289,13 +278,9 @@ pub(crate) fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> 
         return None;
     }
     let mut asking = script.clone();
-    let question = asking
-        .commands
-        .iter()
-        .find(|command| is_question(command))
-        .cloned()
-        .unwrap_or(Command::CheckSat);
-    asking.commands.retain(|command| !is_question(command));
+    let question =
+        script.queries().next().map_or(Command::CheckSat, |it| script.commands[it].clone());
+    asking.commands.retain(|command| !command.is_query());
     remove_printing(&mut asking);
     if !how.option.is_empty() {
         asking.commands.insert(0, Command::Other(Symbol::new(&how.option)));
@@ -308,7 +293,7 @@ pub(crate) fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> 
 fn single_question(script: &Script) -> Script {
     let mut single = script.clone();
     remove_printing(&mut single);
-    single.commands.retain(|command| !is_question(command) && !is_option_of_solver(command));
+    single.commands.retain(|command| !command.is_query() && !is_option_of_solver(command));
     single.commands.push(Command::CheckSat);
     single
 }

@@ -57,11 +57,7 @@ pub(crate) fn answer(script: &Script, is_over: &dyn Fn() -> bool) -> (Answer, St
 
 fn model_of(script: &Script, is_over: &dyn Fn() -> bool) -> Option<Interpretation> {
     // With several questions, or with assumptions, a model of all assertions answers nothing.
-    let assumes =
-        |command| matches!(command, &msf_smt::smtlib::script::Command::CheckSatAssuming(_));
-    if asking_for_model(script).is_none() || script.commands.iter().any(assumes) {
-        return None;
-    }
+    asking_for_model(script)?;
     // A reader could not check a list of values.
     if script.declarations().any(|declared| !declared.parameters.is_empty()) {
         return None;

@@ -221,28 +221,25 @@ impl Confirmation<'_> {
         judge: Judge<'_>,
     ) -> Result<Verdict, OracleError> {
         let ledger = Ledger::new(judge, known, on_run);
-        let mut evidence = self.evidence(script, &ledger)?;
+        let mut verdict = self.decide(script, &ledger)?;
+
+        let (runs, contradictions) = match &mut verdict {
+            Verdict::Confirmed(it) => (&mut it.runs, &mut it.contradictions),
+            Verdict::NotConfirmed(it) => (&mut it.runs, &mut it.contradictions),
+        };
+        *runs = ledger.into_runs();
         if is_beyond_judgement(script) {
-            let (Ok(Confirmed { contradictions, .. }) | Err((_, contradictions))) = &mut evidence;
             contradictions.clear();
         }
-        match evidence {
-            Ok(mut confirmed) => {
-                confirmed.runs = ledger.into_runs();
-                Ok(Verdict::Confirmed(Box::new(confirmed)))
-            }
-            Err((reason, contradictions)) => {
-                let runs = ledger.into_runs();
-                Ok(Verdict::NotConfirmed(Box::new(NotConfirmed { reason, runs, contradictions })))
-            }
-        }
+        Ok(verdict)
     }
 
-    fn evidence(&self, script: &Script, ledger: &Ledger<'_>) -> Result<Evidence, OracleError> {
+    /// The runs of the verdict are still in the ledger.
+    fn decide(&self, script: &Script, ledger: &Ledger<'_>) -> Result<Verdict, OracleError> {
         let thresholds = self.settings.thresholds(self.source);
         let claim = match self.reference_runs(script, thresholds.reference_limit(), ledger)? {
             Ok(claim) => claim,
-            Err(refusal) => return Ok(Err(refusal)),
+            Err(refusal) => return Ok(refusal),
         };
 
         let verifiers = Verifiers {
@@ -255,21 +252,21 @@ impl Confirmation<'_> {
             || self.target.family() == self.reference.family();
         let verification = match verifiers.verify(script, &claim, ledger)? {
             Verified::Yes(verification) => verification,
-            Verified::Contradicted(found) => return Ok(Err((Reason::Contradicted, vec![*found]))),
+            Verified::Contradicted(found) => return Ok(refuse(Reason::Contradicted, vec![*found])),
             Verified::Undecided
                 if may_stay_unverified
                     && !verifiers.is_refuted(script, &claim, ledger.judge.interrupt)? =>
             {
                 Verification::Unverified
             }
-            Verified::Undecided => return Ok(Err((Reason::Unverified, vec![]))),
+            Verified::Undecided => return Ok(refuse(Reason::Unverified, vec![])),
         };
 
         let symptom = |row: &RunRow| self.find_symptom(row, &claim, thresholds);
         let slow = self.target_runs(script, &|row| symptom(row).is_some(), ledger)?;
         if let Some(row) = slow.iter().find(|row| symptom(row).is_none()) {
             let reason = Reason::TargetEnds(row.timed.answer.clone());
-            return Ok(Err((reason, contradictions(&claim, &slow))));
+            return Ok(refuse(reason, contradictions(&claim, &slow)));
         }
 
         let gives_up = slow.iter().any(|row| symptom(row) == Some(Symptom::GivesUp));
@@ -282,7 +279,7 @@ impl Confirmation<'_> {
         } else {
             self.profile_runs(script, ledger)?
         };
-        Ok(Ok(Confirmed {
+        Ok(Verdict::Confirmed(Box::new(Confirmed {
             target: self.target.name().to_owned(),
             reference: self.reference.name().to_owned(),
             failing: if gives_up { Failing::GivesUp } else { Failing::Slow },
@@ -292,7 +289,7 @@ impl Confirmation<'_> {
             settings: self.settings,
             runs: Vec::new(),
             contradictions: contradictions(&claim, &seeds),
-        }))
+        })))
     }
 
     /// One solver is often slower than another, so a late answer counts only between versions, or
@@ -318,19 +315,19 @@ impl Confirmation<'_> {
         script: &Script,
         quick: Duration,
         ledger: &Ledger<'_>,
-    ) -> Result<Result<RunRow, Refusal>, OracleError> {
+    ) -> Result<Result<RunRow, Verdict>, OracleError> {
         let limit = quick.max(self.settings.confirm_limit / REFERENCE_SHARE);
         let question = Question::new(script, limit);
         let mut claim: Option<RunRow> = None;
         for number in 0..self.settings.runs.max(1) {
             let row = ledger.run(Step::Reference(number), self.reference, &question)?;
             if !is_quick(&row.timed, quick * REFERENCE_SHARE) {
-                return Ok(Err((Reason::ReferenceNotQuick(row.timed.answer), vec![])));
+                return Ok(Err(refuse(Reason::ReferenceNotQuick(row.timed.answer), vec![])));
             }
             let first = claim.get_or_insert_with(|| row.clone());
             if first.timed.answer != row.timed.answer {
                 let found = Contradiction { claim: first.clone(), counterclaim: row, model: None };
-                return Ok(Err((Reason::Contradicted, vec![found])));
+                return Ok(Err(refuse(Reason::Contradicted, vec![found])));
             }
         }
         claim.map(Ok).ok_or(OracleError::Interrupted)
@@ -375,10 +372,9 @@ impl Confirmation<'_> {
     }
 }
 
-/// Why a candidate is refused, and the contradictions that showed.
-type Refusal = (Reason, Vec<Contradiction>);
-/// A confirmed defect (its runs still in the ledger), or why not.
-type Evidence = Result<Confirmed, Refusal>;
+fn refuse(reason: Reason, contradictions: Vec<Contradiction>) -> Verdict {
+    Verdict::NotConfirmed(Box::new(NotConfirmed { reason, runs: Vec::new(), contradictions }))
+}
 
 /// The target's answers that contradict the verified one.
 fn contradictions(claim: &RunRow, target: &[RunRow]) -> Vec<Contradiction> {

@@ -13,19 +13,17 @@ pub(crate) const PROFILE_SEEDS: u32 = 10;
 /// How many of ten seeds must agree for a defect to be called after them.
 const STABLE_TENTHS: usize = 9;
 
-/// What a profile says in one word.
+/// What a profile says in one word. The numbers are the stored classes of a defect's severity.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Stability {
     /// No answer on at least nine of ten seeds, and mostly because time ran out.
-    Stable,
+    Stable = 3,
     /// Some seeds answer.
-    SeedSensitive,
+    SeedSensitive = 2,
     /// No answer on at least nine of ten seeds, and mostly because the target says `unknown`.
-    GivesUp,
+    GivesUp = 1,
 }
-
-impl Stability {}
 
 /// The target over several random seeds at the search limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -1,6 +1,7 @@
 //! Provers for tests, which answer by a rule.
 
 use std::fmt;
+use std::path::Path;
 use std::sync::Mutex;
 use std::time::Duration;
 
@@ -20,6 +21,7 @@ pub(crate) struct Scripted {
     seconds: f64,
     reacts_to_seed: bool,
     keeps_limits: bool,
+    pub(super) executable: Option<&'static Path>,
 }
 
 impl Scripted {
@@ -32,6 +34,7 @@ impl Scripted {
             seconds: 0.1,
             reacts_to_seed: true,
             keeps_limits: false,
+            executable: None,
         }
     }
 
@@ -69,6 +72,10 @@ impl Prover for Scripted {
         Dialect::SmtLib26
     }
 
+    fn executable(&self) -> Option<&Path> {
+        self.executable
+    }
+
     fn checks_models(&self) -> bool {
         false
     }
@@ -96,14 +103,13 @@ type Rule = dyn Fn(&Question<'_>) -> (Answer, f64) + Sync;
 
 /// Takes the time that its rule says, unless the limit is lower, and remembers the questions.
 pub(crate) struct Simulated {
-    name: &'static str,
     rule: Box<Rule>,
     asked: Mutex<Vec<Asked>>,
 }
 
 impl Simulated {
     pub(crate) fn new(rule: impl Fn(&Question<'_>) -> (Answer, f64) + Sync + 'static) -> Self {
-        Simulated { name: "simulated", rule: Box::new(rule), asked: Mutex::default() }
+        Simulated { rule: Box::new(rule), asked: Mutex::default() }
     }
 
     /// The questions since the last call.
@@ -114,13 +120,13 @@ impl Simulated {
 
 impl fmt::Debug for Simulated {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name)
+        f.write_str(self.name())
     }
 }
 
 impl Prover for Simulated {
-    fn name(&self) -> &str {
-        self.name
+    fn name(&self) -> &'static str {
+        "simulated"
     }
 
     fn version(&self) -> &'static str {

@@ -39,21 +39,11 @@ impl Suspicion {
             (*target == Answer::Sat).then_some(Suspicion::UnseenModel)
         }
     }
-
-    /// The word for it in tables.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Suspicion::Crash => "crash",
-            Suspicion::Contradiction => "contradiction",
-            Suspicion::InvalidModel => "invalid-model",
-            Suspicion::UnseenModel => "unseen-model",
-        }
-    }
 }
 
 impl fmt::Display for Suspicion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name())
+        self.serialize(f)
     }
 }
 

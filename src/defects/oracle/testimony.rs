@@ -185,6 +185,11 @@ impl Testimony {
         }
     }
 
+    /// Whether this is its answer to that query.
+    pub(super) fn says(&self, query: usize, answer: &str) -> bool {
+        self.answers.get(query).is_some_and(|it| it == answer)
+    }
+
     /// Its answers, whether its model is wrong, and whether it crashes.
     pub(crate) fn symptom(&self) -> (&[String], bool, bool) {
         (&self.answers, self.model_is_wrong(), self.crash().is_some())
@@ -217,12 +222,7 @@ fn beginning_of(output: &str) -> String {
 
 /// The answers among the lines of an output.
 fn answers_in(output: &str) -> Vec<String> {
-    output
-        .lines()
-        .map(str::trim)
-        .filter(|line| ["sat", "unsat", "unknown"].contains(line))
-        .map(str::to_owned)
-        .collect()
+    output.lines().filter_map(Answer::said).map(|it| it.name().to_owned()).collect()
 }
 
 #[cfg(test)]

@@ -34,13 +34,7 @@ pub(crate) fn unsat_core(
             }
             positions.insert(format!("core!{position}"), position);
             let head = Head::Annotation(Symbol::new(&format!(":named core!{position}")));
-            *term = named.terms.intern(Parts {
-                head,
-                sort: Sort::BOOL,
-                arguments: &[*term],
-                words: &[],
-                binders: &[],
-            });
+            *term = named.terms.intern(Parts::plain(head, Sort::BOOL, &[*term]));
         }
     }
     named.commands.retain(|it| !it.is_other("set-option :produce-unsat-cores"));

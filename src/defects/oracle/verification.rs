@@ -298,69 +298,41 @@ fn contradiction(claim: &RunRow, counterclaim: RunRow, model: Option<Model>) -> 
 
 #[cfg(test)]
 mod tests {
-    use std::path::{Path, PathBuf};
-
     use super::*;
-    use crate::defects::oracle::prover::Reply;
-    use msf_smt::smtlib::dialect::Dialect;
+    use crate::defects::oracle::scripted::Scripted;
 
-    #[derive(Debug)]
-    struct Named(&'static str, &'static str, PathBuf);
-
-    impl Prover for Named {
-        fn name(&self) -> &str {
-            self.0
-        }
-
-        fn family(&self) -> &str {
-            self.1
-        }
-
-        fn executable(&self) -> Option<&Path> {
-            Some(&self.2)
-        }
-
-        fn version(&self) -> &'static str {
-            "1"
-        }
-
-        fn dialect(&self) -> Dialect {
-            Dialect::SmtLib26
-        }
-
-        fn ask(&self, _: &Question<'_>, _: &Interrupt) -> Result<Reply, OracleError> {
-            Err(OracleError::Interrupted)
-        }
+    fn named(name: &'static str) -> Scripted {
+        Scripted::new(name, |_| Answer::Sat)
     }
 
     #[test]
     fn the_same_file_is_no_second_opinion_whatever_it_is_called() {
         let folder = tempfile::tempdir().expect("a folder");
-        let file = |name: &str, text: &str| {
-            let path = folder.path().join(name);
+        let install = |name, file: &str, text: &str| {
+            let path = folder.path().join(file);
             std::fs::write(&path, text).expect("a file");
-            path
+
+            let mut solver = named(name);
+            solver.executable = Some(Box::leak(path.into_boxed_path()));
+            solver
         };
-        let (one, copy, other) =
-            (file("z3old", "program"), file("copy", "program"), file("z3", "another"));
-        let reference = Named("/x/z3old@4.8.10", "mine", one);
-        let copied = Named("z3seq@4.8.10", "z3seq", copy);
-        let distinct = Named("z3@5.4.1", "z3seq", other.clone());
+
+        let reference = install("mine@4.8.10", "z3old", "program");
+        let copied = install("z3@4.8.10", "copy", "program");
+        let distinct = install("z3@5.4.1", "z3", "another");
         assert!(standing(&reference, &copied) == Standing::Dependent);
         assert!(standing(&reference, &distinct) == Standing::Independent);
         assert!(
             standing(&copied, &distinct) == Standing::Dependent,
             "they share an author's mistakes"
         );
-        let checks = Named("z3@5.4.1 model_validate=true", "z3seq", other);
+        let checks = install("z3@5.4.1 model_validate=true", "z3", "another");
         assert!(standing(&copied, &checks) == Standing::ChecksItself);
     }
 
     #[test]
     fn solvers_of_other_authors_are_asked_first() {
-        let named = |name, family| Named(name, family, PathBuf::from("/nowhere").join(name));
-        let (reference, first, second) =
-            (named("cvc4", "cvc4"), named("cvc5", "cvc5"), named("z3", "z3seq"));
+        let [reference, first, second] = ["cvc4", "cvc5", "z3"].map(named);
         let verifiers = Verifiers {
             reference: &reference,
             others: &[&first, &second],

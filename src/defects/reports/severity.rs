@@ -3,19 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::performance::Confirmed;
-use crate::defects::oracle::profile::Stability;
+pub(crate) use crate::defects::oracle::profile::Stability as Class;
 use msf_solvers::solver::answer::Answer;
 
 /// What lists call a defect of the highest class on which the target times out.
 pub(crate) const NO_ANSWER: &str = "no answer";
-
-/// How the target fails on a confirmed defect. The numbers are stored in [`Severity::class`].
-#[derive(Clone, Copy)]
-pub(crate) enum Class {
-    GivesUp = 1,
-    SeedSensitive = 2,
-    Stable = 3,
-}
 
 impl Class {
     /// `None` for a defect that is not confirmed.
@@ -93,12 +85,7 @@ impl Severity {
 }
 
 fn class_of(confirmed: &Confirmed) -> Class {
-    match confirmed.profile.stability {
-        _ if confirmed.symptom().ends_early() => Class::GivesUp,
-        Stability::Stable => Class::Stable,
-        Stability::SeedSensitive => Class::SeedSensitive,
-        Stability::GivesUp => Class::GivesUp,
-    }
+    if confirmed.symptom().ends_early() { Class::GivesUp } else { confirmed.profile.stability }
 }
 
 /// How many times slower the target is than the reference's slowest run, at least. Runs that take

@@ -16,6 +16,11 @@ fn accused(truth: Truth, testimonies: &[Testimony]) -> Vec<(FindingKind, String)
         .collect()
 }
 
+/// The findings about one solver that is asked alone.
+fn judge_alone(logic: Option<&str>, testimony: &Testimony) -> Vec<Finding> {
+    judge(Truth::Unknown, logic, std::slice::from_ref(testimony))
+}
+
 fn refuted() -> ModelVerdict {
     ModelVerdict::Refuted(vec!["(= x 1) is false".to_owned()])
 }
@@ -88,12 +93,9 @@ fn crashes_are_findings_and_refusals_and_timeouts_are_none() {
 #[test]
 fn unknown_is_a_finding_in_decidable_logics_only() {
     let mut unknown = testimony("u", &Answer::Unknown("incomplete".to_owned()), ModelVerdict::None);
-    assert!(
-        judge(Truth::Unknown, Some("QF_BV"), std::slice::from_ref(&unknown)).is_empty(),
-        "it did not say so"
-    );
+    assert!(judge_alone(Some("QF_BV"), &unknown).is_empty(), "it did not say so");
     unknown.answers = vec!["unknown".to_owned()];
-    let findings = |logic| judge(Truth::Unknown, logic, std::slice::from_ref(&unknown)).len();
+    let findings = |logic| judge_alone(logic, &unknown).len();
     assert_eq!((findings(Some("QF_BV")), findings(Some("QF_S")), findings(None)), (1, 0, 0));
 }
 
@@ -114,9 +116,7 @@ fn an_incremental_script_is_judged_question_by_question() {
 
 #[test]
 fn a_crash_names_the_question_that_it_came_on() {
-    let because = |testimony: &Testimony| {
-        judge(Truth::Unknown, None, std::slice::from_ref(testimony))[0].because.clone()
-    };
+    let because = |testimony: &Testimony| judge_alone(None, testimony)[0].because.clone();
     let mut crash = testimony("c", &Answer::Crash("signal 11".to_owned()), ModelVerdict::None);
     assert_eq!(because(&crash), "c crashes");
     crash.form.model = true;
@@ -149,15 +149,11 @@ fn a_wrong_model_is_one_finding_whether_or_not_another_solver_says_unsat() {
 
 #[test]
 fn what_a_tactic_leaves_open_is_no_incompleteness() {
-    let unknown = |solver: &str| {
-        testimony(solver, &Answer::Unknown("incomplete".to_owned()), ModelVerdict::None)
-    };
     let kinds = |solver: &str| {
-        let testimony = Testimony { answers: vec!["unknown".to_owned()], ..unknown(solver) };
-        judge(Truth::Unknown, Some("QF_LIA"), &[testimony])
-            .into_iter()
-            .map(|each| each.kind)
-            .collect::<Vec<_>>()
+        let answer = Answer::Unknown("incomplete".to_owned());
+        let mut unknown = testimony(solver, &answer, ModelVerdict::None);
+        unknown.answers = vec!["unknown".to_owned()];
+        judge_alone(Some("QF_LIA"), &unknown).iter().map(|it| it.kind).collect::<Vec<_>>()
     };
     assert_eq!(kinds("z3@4.8.10 smt.arith.solver=2"), [FindingKind::Incompleteness]);
     assert_eq!(kinds("z3@4.8.10 check-sat-using=dom-simplify"), []);
