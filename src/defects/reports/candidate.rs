@@ -126,12 +126,9 @@ pub(crate) fn runs_table(
         ]
     };
     let first = [RunRow::COLUMNS.map(str::to_owned), row(&search.target), row(&search.reference)];
-    csv_lines(first.into_iter().chain(confirmation))
-}
 
-pub(crate) fn csv_lines(rows: impl Iterator<Item = [String; 10]>) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
-    for row in rows {
+    for row in first.into_iter().chain(confirmation) {
         // Writing into memory cannot fail, and all rows have the same length.
         drop(writer.write_record(&row));
     }

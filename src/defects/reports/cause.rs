@@ -210,42 +210,31 @@ impl CauseReport {
         if let Some(workaround) = self.diagnosis.as_ref().and_then(Diagnosis::describe_workaround) {
             let _ = write!(cause, " The option {workaround}.");
         }
-        if let Some(doubt) = self.doubt {
-            let _ = write!(cause, "\n\nThis defect is ranked last, because {}.", doubt.reason());
-        }
-        if let Some(function) = &self.changed_function {
-            let run = if self.missing_rewrite {
-                "simplifying that term runs"
-            } else {
-                "a short run reaches"
-            };
-            let _ = write!(
-                cause,
-                "\n\nOf the functions in which the two builds differ, {run} only {}.",
-                code(function)
-            );
-        }
-        if !self.caveats.is_empty() {
-            let _ = write!(cause, "\n\n{}", self.caveats.join(" "));
-        }
-        if let Some(releases) = self.describe_releases() {
-            let _ = write!(cause, "\n\n{releases}");
-        }
-        for sentence in self.describe_quick_runs() {
-            let _ = write!(cause, "\n\n{sentence}");
-        }
-        let shown = self.location.iter().flat_map(|location| &location.rewrites).map(
-            |[term, ours, theirs]| {
-                fenced(
-                    "smt2",
-                    &format!(
-                        "{term}\n; the target simplifies it to\n{ours}\n\
-                         ; the reference simplifies it to\n{theirs}\n"
-                    ),
-                )
-            },
+
+        let mut paragraphs = vec![cause];
+        paragraphs.extend(
+            self.doubt.map(|it| format!("This defect is ranked last, because {}.", it.reason())),
         );
-        shown.fold(cause + "\n", |all, block| format!("{all}\n{}\n", block.trim_end()))
+        paragraphs.extend(self.describe_changed_function());
+        paragraphs.extend((!self.caveats.is_empty()).then(|| self.caveats.join(" ")));
+        paragraphs.extend(self.describe_releases());
+        paragraphs.extend(self.describe_quick_runs());
+
+        for [term, ours, theirs] in self.location.iter().flat_map(|it| &it.rewrites) {
+            let terms = format!(
+                "{term}\n; the target simplifies it to\n{ours}\n\
+                 ; the reference simplifies it to\n{theirs}\n"
+            );
+            paragraphs.push(fenced("smt2", &terms).trim_end().to_owned());
+        }
+        paragraphs.join("\n\n") + "\n"
+    }
+
+    fn describe_changed_function(&self) -> Option<String> {
+        let function = code(self.changed_function.as_ref()?);
+        let run =
+            if self.missing_rewrite { "simplifying that term runs" } else { "a short run reaches" };
+        Some(format!("Of the functions in which the two builds differ, {run} only {function}."))
     }
 }
 

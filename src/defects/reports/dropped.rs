@@ -149,25 +149,20 @@ pub(super) fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Resul
         writeln!(out, "- {}: {confirmed}{}", plain(name), plain(&reason.to_string()))?;
     }
 
-    let count = |is_such: &dyn Fn(&Reason) -> bool| {
-        Some(untried.iter().filter(|it| is_such(&it.reason)).count()).filter(|&count| count > 0)
+    let mut write_count = |is_such: &dyn Fn(&Reason) -> bool, words: &str| {
+        let count = untried.iter().filter(|it| is_such(&it.reason)).count();
+        if count == 0 { Ok(()) } else { writeln!(out, "- {count} {words}") }
     };
-    if let Some(count) = count(&|it| *it == Reason::Unreduced) {
-        writeln!(
-            out,
-            "- {count} with a cause that is not reduced yet: see the end of `triage.md`"
-        )?;
-    }
-    if let Some(count) = count(&|it| matches!(it, Reason::Probably(_))) {
-        writeln!(out, "- {count} not examined, but probably in a defect")?;
-    }
-    if let Some(count) = count(&|it| matches!(it, Reason::Resembles(_))) {
-        writeln!(out, "- {count} not examined, but like a script that is in no listed defect")?;
-    }
+
+    let unreduced = "with a cause that is not reduced yet: see the end of `triage.md`";
+    write_count(&|it| *it == Reason::Unreduced, unreduced)?;
+    write_count(&|it| matches!(it, Reason::Probably(_)), "not examined, but probably in a defect")?;
+    let alike = "not examined, but like a script that is in no listed defect";
+    write_count(&|it| matches!(it, Reason::Resembles(_)), alike)?;
+
     for stopped in [Stopped::Interrupted, Stopped::Budget] {
-        if let Some(count) = count(&|it| *it == Reason::NotTried(stopped)) {
-            writeln!(out, "- {count} more without a result: {}", stopped.told())?;
-        }
+        let words = format!("more without a result: {}", stopped.told());
+        write_count(&|it| *it == Reason::NotTried(stopped), &words)?;
     }
     Ok(())
 }

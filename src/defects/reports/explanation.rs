@@ -5,6 +5,7 @@ use std::fmt::Write;
 use crate::defects::explain::{Hot, HotFunction, Ranking, RunTotals, WhereTime};
 use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, cell};
+use msf_support::number::grouped;
 
 /// The section "Where the time goes".
 pub(crate) fn where_time_goes(place: &WhereTime) -> String {
@@ -74,15 +75,7 @@ fn add_counts<T: Copy>(table: Table<T>, counts: fn(T) -> (u64, u64, Option<f64>,
 
 /// A count with its digits in groups of three.
 fn count(value: u64) -> String {
-    let digits = value.to_string();
-    let mut out = String::new();
-    for (index, digit) in digits.chars().enumerate() {
-        if index > 0 && (digits.len() - index).is_multiple_of(3) {
-            out.push(',');
-        }
-        out.push(digit);
-    }
-    out
+    grouped(&value.to_string())
 }
 
 #[cfg(test)]

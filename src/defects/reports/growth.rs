@@ -12,6 +12,7 @@ use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::printer::assertions_in_brief;
 use msf_smt::template::EXAMPLE_SIZE;
 use msf_support::markdown::{Table, code, fenced, plain, plain_cell};
+use msf_support::text::shortened;
 
 /// The program in a defect's folder that prints its script at any size.
 pub(crate) const PROGRAM: &str = "grow.py";
@@ -70,10 +71,9 @@ impl GrowthReport {
 
     /// What a list shows of its script.
     pub(crate) fn in_brief(&self) -> String {
-        match self.growing_part.char_indices().nth(LONGEST_BRIEF) {
-            Some((end, _)) => format!("{}…", &self.growing_part[..end]),
-            None if self.growing_part.is_empty() => assertions_in_brief(&self.example),
-            None => self.growing_part.clone(),
+        match self.growing_part.as_str() {
+            "" => assertions_in_brief(&self.example),
+            part => shortened(part, LONGEST_BRIEF),
         }
     }
 

@@ -263,6 +263,23 @@ pub(crate) mod tests {
         .expect("evidence")
     }
 
+    fn plain_issue<'a>(confirmed: &'a Confirmed, machine: &'a Machine) -> Issue<'a> {
+        Issue {
+            title: "slow",
+            script: "(assert true)\n",
+            found_bytes: Some(443),
+            public: &Public::Original,
+            is_reduced: true,
+            is_fuzzed: true,
+            fails_in_safe_mode: Some(false),
+            confirmed,
+            machine,
+            family: "z3",
+            logic: Some("QF_BV"),
+            versions: None,
+        }
+    }
+
     /// The text of an issue on a defect of `target`.
     pub(super) fn issue(target: &str, family: &str, versions: Option<&Matrix>) -> String {
         issue_with_onset(target, family, versions, None)
@@ -280,20 +297,7 @@ pub(crate) mod tests {
         let machine =
             Machine { processor: "A".to_owned(), cores: 2, system: "Debian 12".to_owned() };
         let confirmed = confirmed(target);
-        let issue = Issue {
-            title: &title,
-            script: "(assert true)\n",
-            found_bytes: Some(443),
-            public: &Public::Original,
-            is_reduced: true,
-            is_fuzzed: true,
-            fails_in_safe_mode: Some(false),
-            confirmed: &confirmed,
-            machine: &machine,
-            family,
-            logic: Some("QF_BV"),
-            versions,
-        };
+        let issue = Issue { title: &title, family, versions, ..plain_issue(&confirmed, &machine) };
 
         let mut history = issue.history(None, Basis::SingleRuns);
         if let Some(onset) = onset {
@@ -345,20 +349,8 @@ pub(crate) mod tests {
     fn a_long_script_or_program_is_attached_under_a_name_that_github_takes() {
         let long = "(assert true)\n".repeat(5_000);
         let confirmed = confirmed("z3@5.5.0");
-        let issue = Issue {
-            title: "slow",
-            script: &long,
-            found_bytes: None,
-            public: &Public::Original,
-            is_reduced: false,
-            is_fuzzed: false,
-            fails_in_safe_mode: None,
-            confirmed: &confirmed,
-            machine: &Machine::this(),
-            family: "z3",
-            logic: None,
-            versions: None,
-        };
+        let machine = Machine::this();
+        let issue = Issue { script: &long, ..plain_issue(&confirmed, &machine) };
         let history = issue.history(None, Basis::SingleRuns);
         assert!(issue.markdown(&history).contains("Attached: `reduced.smt2.txt`"));
 

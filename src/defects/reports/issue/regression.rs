@@ -145,24 +145,17 @@ impl fmt::Display for History {
 
         f.write_str("Is this a regression? ")?;
         let Some(last_good) = self.last_good() else {
-            return match self
-                .older
-                .iter()
-                .map(|trial| trial.version.as_str())
-                .collect::<Vec<_>>()
-                .join(", ")
-                .as_str()
-            {
-                // CVC4 is no version of cvc5 here, although people call it so.
-                "" => {
-                    write!(
-                        f,
-                        "I don't know: no older version of {} was tried with these options.",
-                        plain(&self.name)
-                    )
-                }
-                asked => write!(f, "I don't know: none of {asked} answers."),
-            };
+            let asked: Vec<&str> = self.older.iter().map(|it| it.version.as_str()).collect();
+            if !asked.is_empty() {
+                return write!(f, "I don't know: none of {} answers.", asked.join(", "));
+            }
+
+            // CVC4 is no version of cvc5 here, although people call it so.
+            let name = plain(&self.name);
+            return write!(
+                f,
+                "I don't know: no older version of {name} was tried with these options."
+            );
         };
         let counts = match &self.basis {
             Basis::Forms(comparison) => format!(" {}", plain(&comparison.to_string())),

@@ -1,7 +1,7 @@
 //! What each solver's tracker asks for. cvc5 has a template and rules for fuzzers; Z3 and the
 //! others have no form.
 
-use std::fmt::{self, Write};
+use std::fmt;
 
 use super::regression::History;
 use super::{Issue, MOST_INLINE};
@@ -18,14 +18,11 @@ const FUZZING_CVC5: &str = "https://github.com/cvc5/cvc5/wiki/Fuzzing-cvc5";
 impl Issue<'_> {
     /// The text, in Markdown; its first line is the title.
     pub(crate) fn markdown(&self, history: &History) -> String {
-        let mut out = String::new();
-        // A string cannot fail to be written to.
-        let _ = if self.family == "cvc5" {
-            self.as_cvc5_asks(&mut out, history)
+        if self.family == "cvc5" {
+            fmt::from_fn(|f| self.as_cvc5_asks(f, history)).to_string()
         } else {
-            self.plainly(&mut out, history)
-        };
-        out
+            fmt::from_fn(|f| self.plainly(f, history)).to_string()
+        }
     }
 
     /// The text on a defect that grows with size. It fits one screen, and suits every tracker.
@@ -68,7 +65,7 @@ impl Issue<'_> {
     }
 
     /// By the list of cvc5's template.
-    fn as_cvc5_asks(&self, out: &mut String, history: &History) -> fmt::Result {
+    fn as_cvc5_asks(&self, out: &mut fmt::Formatter<'_>, history: &History) -> fmt::Result {
         writeln!(out, "{}\n\n**Describe the bug**\n{}\n", self.title(), self.description())?;
         writeln!(out, "{}\n\n{}\n", self.input(), self.measurements())?;
         writeln!(out, "{}\n\n{history}\n\n{}\n", self.expected(), self.context())?;
@@ -84,10 +81,8 @@ impl Issue<'_> {
         writeln!(out, "**Operating system**: {}\n", self.machine.system)?;
         let released =
             SolverSpec::parse(&self.confirmed.target).ok().filter(|spec| !spec.is_path());
-        let build = match released
-            .and_then(|spec| Profiles::built_in().get(&spec).ok())
-            .map(|(profile, _)| profile.source)
-        {
+        let built_in = released.and_then(|spec| Profiles::built_in().get(&spec).ok());
+        let build = match built_in.map(|(profile, _)| profile.source) {
             Some(Source::Pypi { .. }) => {
                 "Those of cvc5's Python package. It has no executable, so a small program passed \
                  the options and the script to its library."
@@ -98,7 +93,7 @@ impl Issue<'_> {
         writeln!(out, "**`configure.sh` options**\n{build}")
     }
 
-    fn plainly(&self, out: &mut String, history: &History) -> fmt::Result {
+    fn plainly(&self, out: &mut fmt::Formatter<'_>, history: &History) -> fmt::Result {
         writeln!(out, "{}\n\n{}\n\n{}\n", self.title(), self.description(), self.input())?;
         writeln!(out, "{}\n- Version: {}", self.measurements(), self.version())?;
         writeln!(
