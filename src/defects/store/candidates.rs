@@ -12,7 +12,7 @@ use super::event::{Event, Fact, Found, Origin, Stored};
 use super::state::Store;
 use super::views::SCRIPT;
 use crate::defects::reports::candidate::SearchResult;
-use msf_support::storage::names;
+use msf_support::storage::{names, rendered};
 
 /// A slow script, as the search hands it over.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -43,6 +43,15 @@ pub(crate) enum Folder {
 }
 
 impl Folder {
+    /// Those that are in the run at `root`, the candidates first.
+    pub(super) fn list(root: &Path) -> impl Iterator<Item = Folder> + use<> {
+        let numbers = |name: &str| {
+            rendered::list(&root.join(name)).filter_map(|(name, _)| name.parse::<u32>().ok())
+        };
+        let candidates = numbers(names::CANDIDATES).map(Folder::Candidate);
+        candidates.chain(numbers(names::DEFECTS).map(Folder::Defect))
+    }
+
     pub(crate) fn number(self) -> u32 {
         let (Folder::Candidate(number) | Folder::Defect(number)) = self;
         number
@@ -53,12 +62,9 @@ impl Folder {
     }
 
     pub(crate) fn path(self, root: &Path) -> PathBuf {
-        root.join(if matches!(self, Folder::Defect(_)) {
-            names::DEFECTS
-        } else {
-            names::CANDIDATES
-        })
-        .join(self.name())
+        let kind =
+            if matches!(self, Folder::Defect(_)) { names::DEFECTS } else { names::CANDIDATES };
+        root.join(kind).join(self.name())
     }
 
     fn give_name(self, found: &mut Found, root: &Path) {

@@ -6,7 +6,7 @@ use super::pending::Pending;
 use super::plan::Plan;
 use super::state::Store;
 use super::steps::Step;
-use super::task::Task;
+use super::task::{Outcome, Task};
 use crate::defects::oracle::no_thread;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::Expense;
@@ -99,8 +99,7 @@ impl Store {
                     }
 
                     let outcome = pool.wait();
-                    let step = outcome.step;
-                    let id = outcome.id;
+                    let Outcome { step, id, .. } = outcome;
                     let result = self.finish_task(outcome).map_err(Error::into_cause)?;
                     on_end(self, Ended { step, id, result })?;
                 }

@@ -82,7 +82,7 @@ impl Setting {
     }
 
     /// Whether the reference is another version of the target, and both can simplify terms.
-    pub(super) fn compares_rewrites(&self) -> bool {
+    pub(crate) fn compares_rewrites(&self) -> bool {
         self.has_versions && ["z3", "cvc5"].iter().any(|family| self.family.starts_with(family))
     }
 

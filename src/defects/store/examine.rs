@@ -153,11 +153,6 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         Ok(None)
     }
 
-    /// Whether the reference is another version of the target, and both can simplify terms.
-    fn compares_rewrites(&self) -> bool {
-        false
-    }
-
     /// The rewrites of wanted operators in a script that only the reference makes.
     fn find_lost_rewrites(
         &self,

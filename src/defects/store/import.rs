@@ -279,33 +279,21 @@ pub(crate) fn known_to(store: &mut Store, other: &Store) {
 }
 
 fn facts(entry: &Entry) -> impl Iterator<Item = Fact> + use<> {
-    let Entry {
-        dismissed,
-        diagnosed,
-        narrowed,
-        reduced,
-        is_generalised,
-        pattern,
-        ran,
-        judged,
-        number,
-        location,
-        explained,
-        ..
-    } = entry.clone();
+    let entry = entry.clone();
+    let learned = entry.pattern.map(|(learned, _)| learned);
     [
-        diagnosed.map(Fact::Diagnosed),
-        narrowed.map(Fact::Narrowed),
-        reduced.map(Fact::Reduced),
-        is_generalised.then(|| Fact::Generalised(pattern.map(|(learned, _)| learned))),
-        judged.map(Fact::Judged),
-        entry.anonymised.clone().map(Fact::Anonymised),
-        ran.map(Fact::Ran),
-        number.map(Fact::Numbered),
-        entry.culprit.clone().map(Fact::Bisected),
-        location.map(Fact::Located),
-        explained.map(Fact::Explained),
-        dismissed.map(Fact::Dismissed),
+        entry.diagnosed.map(Fact::Diagnosed),
+        entry.narrowed.map(Fact::Narrowed),
+        entry.reduced.map(Fact::Reduced),
+        entry.is_generalised.then_some(Fact::Generalised(learned)),
+        entry.judged.map(Fact::Judged),
+        entry.anonymised.map(Fact::Anonymised),
+        entry.ran.map(Fact::Ran),
+        entry.number.map(Fact::Numbered),
+        entry.culprit.map(Fact::Bisected),
+        entry.location.map(Fact::Located),
+        entry.explained.map(Fact::Explained),
+        entry.dismissed.map(Fact::Dismissed),
     ]
     .into_iter()
     .flatten()

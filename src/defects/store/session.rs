@@ -331,10 +331,6 @@ impl Examine for Session {
             .wider(script, work.interrupt)
     }
 
-    fn compares_rewrites(&self) -> bool {
-        self.setting.compares_rewrites()
-    }
-
     fn find_lost_rewrites(
         &self,
         script: &Script,

@@ -241,21 +241,11 @@ impl Store {
     /// Whether both have the same solvers, limits, inputs and known scripts.
     pub(crate) fn has_request_of(&self, other: &Store) -> bool {
         let inputs = |store: &Store| -> Vec<_> {
-            let wholes = store
-                .entries
-                .iter()
-                .map(|entry| &entry.found)
-                .filter(|found| found.part_of.is_none());
-            wholes
-                .map(|it| {
-                    (
-                        it.name.clone(),
-                        it.path.clone(),
-                        it.is_known(),
-                        store.setting.text(&it.script.0),
-                    )
-                })
-                .collect()
+            let describe = |it: &Found| {
+                (it.name.clone(), it.path.clone(), it.is_known(), store.setting.text(&it.script.0))
+            };
+            let all = store.entries.iter().map(|entry| &entry.found);
+            all.filter(|found| found.part_of.is_none()).map(describe).collect()
         };
         let compared = |store: &Store| -> Vec<Suspect> {
             let suspects = store.answers.suspects.iter();

@@ -11,7 +11,6 @@ use super::views::List;
 use super::*;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::judge::Symptom;
-use crate::defects::oracle::machine::Machine;
 use crate::defects::reports::{Conditions, Culprit, Evidence, Onset};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
@@ -47,18 +46,7 @@ pub(super) fn empty(folder: &Path) -> Store {
         confirm_limit_seconds: 4.0,
         known: Vec::new(),
     };
-    let (dialect, machine) = (Dialect::SmtLib26, Machine::this());
-    Store::new(
-        folder,
-        Setting {
-            conditions,
-            builds: None,
-            dialect,
-            family: String::new(),
-            has_versions: false,
-            machine,
-        },
-    )
+    Store::new(folder, Setting::of(conditions, Dialect::SmtLib26))
 }
 
 fn add_reduced_with(store: &mut Store, atom: &str, change: impl FnOnce(&mut Reduced)) -> usize {
@@ -75,18 +63,29 @@ fn add_reduced_with(store: &mut Store, atom: &str, change: impl FnOnce(&mut Redu
     id
 }
 
+fn add_with_signature(store: &mut Store, atom: &str, change: impl FnOnce(&mut Signature)) -> usize {
+    add_reduced_with(store, atom, |it| change(it.form.signature.as_mut().expect("one")))
+}
+
+/// The judgement of a run that has kept only its report.
+fn judgement(script: Script) -> Judgement {
+    let report = Evidence::Markdown("# Slow\n".into());
+    Judgement { script: Stored(script), comparison: None, verdict: None, report }
+}
+
 fn confirm(store: &mut Store, id: usize) {
-    let script = Stored(store.entries[id].script().clone());
-    store.note(
-        id,
-        Fact::Judged(Box::new(Judgement {
-            script,
-            comparison: None,
-            verdict: None,
-            report: Evidence::Markdown("# Slow\n".into()),
-        })),
-    );
+    let judged = judgement(store.entries[id].script().clone());
+    store.note(id, Fact::Judged(Box::new(judged)));
     store.group();
+}
+
+fn reduce_to(store: &mut Store, id: usize, atom: &str) {
+    store.note(id, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+}
+
+/// A test for luck in which only the target fails, on so many of ten forms.
+fn comparison(target_fails: u32) -> Comparison {
+    Comparison { forms: 10, target_fails, significant: target_fails > 4, ..Comparison::default() }
 }
 
 fn of(atoms: &[&str]) -> Store {
@@ -165,7 +164,7 @@ fn a_reduced_script_whose_literal_shrinks_is_confirmed_again() {
     let long = AT.replace('x', "xyz");
     let mut store = of(&[&long]);
     for (atom, is_old) in [(&long[..], false), (AT, true)] {
-        store.note(0, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+        reduce_to(&mut store, 0, atom);
         assert_eq!(store.entries[0].is_judgement_old, is_old);
     }
 }
@@ -173,20 +172,17 @@ fn a_reduced_script_whose_literal_shrinks_is_confirmed_again() {
 #[test]
 fn a_missing_rewrite_decides_before_the_operators() {
     let mut store = empty(Path::new(""));
-    let lacking = |name: &'static str| {
-        move |it: &mut Reduced| {
-            it.form.signature.as_mut().expect("one").rewrites.operators.extend([name.into()]);
-        }
-    };
-    add_reduced_with(&mut store, NUMBER, lacking("str.from_int"));
+    let lacking =
+        |name: &'static str| move |it: &mut Signature| it.rewrites.operators.extend([name.into()]);
+    add_with_signature(&mut store, NUMBER, lacking("str.from_int"));
     add_reduced_with(&mut store, "(str.< a (str.from_int n))", |_| {});
     assert_eq!(
         groups(&store),
         [[0, 1]],
         "the only missing rewrite explains all that needs its operator"
     );
-    add_reduced_with(&mut store, BOTH, lacking("str.at"));
-    add_reduced_with(&mut store, AT, lacking("str.at"));
+    add_with_signature(&mut store, BOTH, lacking("str.at"));
+    add_with_signature(&mut store, AT, lacking("str.at"));
     assert_eq!(groups(&store), [vec![0], vec![1], vec![2, 3]]);
 }
 
@@ -221,11 +217,10 @@ fn scripts_that_turn_slow_at_different_releases_have_different_causes() {
         (BOTH, "4.12", "4.13", [None, None]),
         ("(str.prefixof (str.at a n) a)", "4.12", "4.13", [None, Some("4.8")]),
     ] {
-        add_reduced_with(&mut store, atom, |it| {
+        add_with_signature(&mut store, atom, |signature| {
             let [good, bad] = [good, bad].map(|version| version.parse().expect("a version"));
             let [also_good, also_bad] =
                 earlier.map(|it| it.iter().map(|it| it.parse().expect("a version")).collect());
-            let signature = it.form.signature.as_mut().expect("one");
             signature.pairing = Pairing::Releases;
             signature.onset = Some(Onset { good, bad, also_good, also_bad });
         });
@@ -236,11 +231,11 @@ fn scripts_that_turn_slow_at_different_releases_have_different_causes() {
 #[test]
 fn the_two_parts_of_a_single_script_are_not_joined_by_a_guess() {
     let mut store = empty(Path::new(""));
-    add_reduced_with(&mut store, NUMBER, |it| {
-        it.form.signature.as_mut().expect("one").rewrites.operators.extend(["str.from_int".into()]);
+    add_with_signature(&mut store, NUMBER, |it| {
+        it.rewrites.operators.extend(["str.from_int".into()]);
     });
     let part = store.add(Found { part_of: Some(0), ..store.entries[0].found.clone() });
-    store.note(part, Fact::Reduced(Box::new(Reduced::imported(script(BOTH)))));
+    reduce_to(&mut store, part, BOTH);
     store.group();
     assert_eq!(groups(&store), [[0], [1]]);
 }
@@ -291,22 +286,8 @@ fn an_unconfirmed_cause_is_either_known_or_left_to_confirm() {
 
 #[test]
 fn a_smaller_script_that_is_no_regression_does_not_replace_one_that_is() {
-    let judged = |target_fails: u32, significant: bool| Judgement {
-        script: Stored(script(AT)),
-        verdict: None,
-        report: Evidence::Markdown(String::new()),
-        comparison: Some(Comparison {
-            other: "quick".into(),
-            forms: 10,
-            repeated: 0,
-            are_seeds: true,
-            limit_seconds: 1.0,
-            target_fails,
-            other_fails: 0,
-            significant,
-        }),
-    };
-    let (clear, doubtful) = (judged(7, true), judged(3, false));
+    let judged = |fails| Judgement { comparison: Some(comparison(fails)), ..judgement(script(AT)) };
+    let (clear, doubtful) = (judged(7), judged(3));
     let reduced_further = Entry { is_judgement_old: true, ..Entry::default() };
     assert!(judging::stands(&clear, &reduced_further, &doubtful));
     assert!(!judging::stands(&clear, &reduced_further, &clear));
@@ -365,9 +346,7 @@ fn a_script_falls_into_the_assertions_that_share_variables_or_else_into_halves()
 
 #[test]
 fn a_hidden_operator_has_only_fresh_arguments() {
-    let text = empty(Path::new(""))
-        .setting()
-        .text(&hidden(&script("(= a (str.from_int 7))"), "str.from_int").expect("a script"));
+    let text = hidden(&script("(= a (str.from_int 7))"), "str.from_int").expect("a script").print();
     for part in ["(= a (str.from_int var1))", "(or var0 (= var1 7))", "(or (not var0) (= var1 7))"]
     {
         assert!(text.contains(part), "{text}");

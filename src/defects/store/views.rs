@@ -39,3 +39,7 @@ pub(crate) const RUNS: &str = "runs.csv";
 /// The runs of a confirmation, one JSON object per line, and the script that they are of.
 pub(crate) const CONFIRMATION: &str = "confirmation.jsonl";
 pub(crate) const CONFIRMED: &str = "confirmation.script";
+
+fn json(value: &impl serde::Serialize) -> String {
+    serde_json::to_string_pretty(value).unwrap_or_default()
+}

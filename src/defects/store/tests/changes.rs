@@ -7,10 +7,10 @@ use crate::defects::explain::Change;
 fn running(atoms: &[(&str, &[(&str, u64)])]) -> Store {
     let mut store = empty(Path::new(""));
     for (atom, changes) in atoms {
-        add_reduced_with(&mut store, atom, |it| {
+        add_with_signature(&mut store, atom, |it| {
             let changes =
                 changes.iter().map(|&(name, hash)| Change { function: name.into(), hash });
-            it.form.signature.as_mut().expect("one").changes = changes.collect();
+            it.changes = changes.collect();
         });
     }
     store

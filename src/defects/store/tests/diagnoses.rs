@@ -4,6 +4,7 @@ use super::super::event::Explained;
 use super::super::examine::start_threads;
 use super::super::steps::{Occasion, Step};
 use super::examiner::out_of_time;
+use super::unreduced::plan_search;
 use super::*;
 use crate::defects::explain::Component;
 use crate::defects::oracle::performance::Verdict;
@@ -55,18 +56,12 @@ fn judge(store: &mut Store, id: usize, verifier: &str, target_fails: u32) {
         "nobody" => Verification::Unverified,
         by => Verification::Agreed { by: by.into() },
     };
-    let comparison = Comparison {
-        forms: 10,
-        target_fails,
-        significant: target_fails > 4,
-        ..Comparison::default()
-    };
 
     let judgement = Judgement {
         script: Stored(store.entries[id].script().clone()),
         verdict: Some(Verdict::Confirmed(Box::new(confirmed))),
         report: Evidence::default(),
-        comparison: Some(comparison),
+        comparison: Some(comparison(target_fails)),
     };
     store.note(id, Fact::Judged(Box::new(judgement)));
     store.group();
@@ -231,16 +226,8 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
 
 #[test]
 fn a_search_reduces_no_further_script_of_a_cause_while_a_new_one_waits() {
-    let searched = Searched {
-        hunts: false,
-        seconds: 1e3,
-        learns: true,
-        confirms: true,
-        reports: true,
-        generation: Some(9),
-    };
     let reduces_further = |store: &Store| {
-        let steps = Plan::of_search(store, searched).steps;
+        let steps = plan_search(store, 1e3).steps;
         [Occasion::Doubtful, Occasion::Example, Occasion::Spare]
             .map(|occasion| steps.contains(&Step::Reduce(occasion)))
     };

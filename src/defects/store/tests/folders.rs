@@ -10,17 +10,19 @@ use crate::defects::reports::candidate::{DefectRecord, DefectState, SearchResult
 use crate::defects::store::views::{RunFolders, Tally};
 use msf_smt::template::Template;
 use msf_solvers::evaluate::evaluation::Timed;
+use msf_solvers::solver::answer::Answer;
 
-fn candidate(store: &Store, id: u32, atom: &str) -> Candidate {
-    let [target, reference] = ["slow", "quick"].map(|name| SearchRun::of(name, &Timed::skipped()));
+/// A search's candidate, on which each solver has taken a second.
+pub(super) fn candidate(id: u32, atom: &str) -> Candidate {
+    let timed = Timed::new(Answer::Timeout, 1.0);
+    let [target, reference] = ["slow", "quick"].map(|name| SearchRun::of(name, &timed));
     let search =
         SearchResult { generation: 0, limit_seconds: 1.0, target, reference, imported: None };
-    let text = store.setting().text(&script(atom));
     Candidate {
         is_generated: true,
         bred_as: (id, String::new()),
         script: Stored(script(atom)),
-        text,
+        text: script(atom).print(),
         search,
         origin: Origin::Input,
         clues: None,
@@ -31,8 +33,7 @@ fn candidate(store: &Store, id: u32, atom: &str) -> Candidate {
 fn run(root: &Path, found: &[(u32, &str)]) -> (Store, RunFolders) {
     let (mut store, mut folders) = (empty(root), RunFolders::new(root));
     for &(id, atom) in found {
-        let candidate = candidate(&store, id, atom);
-        folders.add(&mut store, candidate).expect("writable");
+        folders.add(&mut store, candidate(id, atom), None).expect("writable");
     }
     (store, folders)
 }
@@ -44,9 +45,9 @@ fn an_unconfirmed_template_becomes_a_candidate_of_the_next_night_and_no_seed() {
     let growing = Growing { template, size, ..Growing::default() };
 
     let mut first = empty(root.path());
-    let candidate = Candidate { origin: Origin::Template, ..candidate(&first, 1, "(> n 5000)") };
+    let candidate = Candidate { origin: Origin::Template, ..candidate(1, "(> n 5000)") };
     let form = Form::of_template(growing.clone());
-    RunFolders::new(root.path()).add_narrowed(&mut first, candidate, form).expect("writable");
+    RunFolders::new(root.path()).add(&mut first, candidate, Some(form)).expect("writable");
     first.group();
     assert_eq!(import::unconfirmed(&first), []);
 
@@ -60,7 +61,7 @@ fn with_two_defects(root: &Path) -> (Store, RunFolders) {
     let (mut store, mut folders) = run(root, &[(10, PRODUCT), (11, ATOMS[5]), (12, BOTH)]);
     let part = store.add(Found { part_of: Some(2), ..store.entries[2].found.clone() });
     for (id, atom) in [(2, AT), (part, NUMBER)] {
-        store.note(id, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+        reduce_to(&mut store, id, atom);
         confirm(&mut store, id);
     }
     folders.update(&mut store).expect("writable");
@@ -140,7 +141,7 @@ fn folders_move_with_their_scripts_when_a_better_one_is_confirmed() {
             .expect("writable");
     }
     for (id, atom) in [(0, BOTH), (1, AT)] {
-        store.note(id, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+        reduce_to(&mut store, id, atom);
         confirm(&mut store, id);
         folders.update(&mut store).expect("writable");
     }
@@ -198,8 +199,7 @@ fn a_store_that_lacks_a_candidate_is_refused_but_a_users_copy_is_none() {
     let root = root.path();
     let (mut store, mut folders) = run(root, &[(1, AT)]);
     let earlier = fs::read(root.join("defects.jsonl")).expect("the store");
-    let second = candidate(&store, 2, NUMBER);
-    folders.add(&mut store, second).expect("writable");
+    folders.add(&mut store, candidate(2, NUMBER), None).expect("writable");
 
     fs::write(root.join("defects.jsonl"), earlier).expect("writable");
     let told = Store::read(root).expect_err("a loss").to_string();

@@ -6,11 +6,10 @@ use super::super::reuse::{Inputs, ProbableMembers};
 use super::super::steps::{Occasion, Uncertainty};
 use super::diagnoses::{signature, strings_since};
 use super::examiner::out_of_time;
+use super::folders::candidate;
 use super::*;
 use crate::defects::explain::Frames;
 use crate::defects::explain::stacks::Stacks;
-use crate::defects::reports::candidate::{SearchResult, SearchRun};
-use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 
 pub(super) const SPLIT: &str = "smt::theory_seq::split";
@@ -30,21 +29,10 @@ fn stuck_in(function: &str) -> Clues {
 
 /// Adds a search's candidate, on which each solver has taken a second.
 pub(super) fn find(store: &mut Store, atom: &str, function: &str) -> usize {
-    let run = || SearchRun::of("", &Timed::new(Answer::Timeout, 1.0));
     let candidate = Candidate {
-        is_generated: true,
-        bred_as: (store.entries.len() as u32, String::new()),
-        script: Stored(script(atom)),
         text: format!("{atom} {}", store.entries.len()),
-        search: SearchResult {
-            generation: 0,
-            limit_seconds: 1.0,
-            target: run(),
-            reference: run(),
-            imported: None,
-        },
-        origin: Origin::Input,
         clues: Some(stuck_in(function)),
+        ..candidate(store.entries.len() as u32, atom)
     };
 
     let id = store.add_candidate(candidate).expect("a new individual");
@@ -55,7 +43,7 @@ pub(super) fn find(store: &mut Store, atom: &str, function: &str) -> usize {
 /// Adds a confirmed defect that needs the operators of its script.
 fn add_defect(store: &mut Store, atom: &str, function: &str) -> usize {
     let id = find(store, atom, function);
-    store.note(id, Fact::Reduced(Box::new(Reduced::imported(script(atom)))));
+    reduce_to(store, id, atom);
     confirm(store, id);
     id
 }

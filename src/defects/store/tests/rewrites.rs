@@ -13,8 +13,7 @@ fn probes_compare_a_rewritten_term_in_costly_contexts() {
     let (term, _) =
         operators::applications(&script).find(|(_, name)| *name == "str.from_int").expect("there");
     let result = script.terms.string(&[u32::from('7')]);
-    let setting = empty(Path::new("")).setting().clone();
-    let all: String = probes_of(&script, term, result).iter().map(|it| setting.text(it)).collect();
+    let all: String = probes_of(&script, term, result).iter().map(Script::print).collect();
     for context in [
         "(str.< (str.++ var0 _ var1) (str.++ var1 _ var0))",
         "(str.replace (str.++ var0 _ var1) (str.++ _ var0) var2)",
@@ -26,7 +25,6 @@ fn probes_compare_a_rewritten_term_in_costly_contexts() {
 
 #[test]
 fn a_probe_makes_a_string_of_a_term_of_any_other_sort() {
-    let setting = empty(Path::new("")).setting().clone();
     for (equation, expected) in [
         ("(= (str.len a) 1)", "(str.++ var0 (str.at var2 (str.len a)) var1)"),
         ("(= (str.prefixof a a) true)", "(str.++ var0 (ite (str.prefixof a a) var2 var0) var1)"),
@@ -39,7 +37,7 @@ fn a_probe_makes_a_string_of_a_term_of_any_other_sort() {
         let sides = script.terms.arguments(script.assertions().next().expect("one"));
         let probes = probes_of(&script, sides[0], sides[1]);
         let (of_strings, of_bits) = probes.split_at(3);
-        assert!(of_strings.iter().all(|it| setting.text(it).contains(expected)), "{equation}");
+        assert!(of_strings.iter().all(|it| it.print().contains(expected)), "{equation}");
         assert_eq!(of_bits.len(), if equation.contains("re.") { 0 } else { 2 }, "{equation}");
     }
 }
@@ -54,7 +52,7 @@ fn a_probe_puts_a_term_of_another_theory_into_a_wide_product_if_its_logic_allows
         let script = Script::read(&text);
         let sides = script.terms.arguments(script.assertions().next().expect("one"));
         let probes = probes_of(&script, sides[0], sides[1]);
-        probes.iter().map(|it| empty(Path::new("")).setting().text(it)).collect::<String>()
+        probes.iter().map(Script::print).collect::<String>()
     };
     let [one, other] = ["(store m 0 (select m 0))", "m"]
         .map(|term| format!("(bvmul (bvmul var0 (ite (= {term} var3) var2 var0)) var1)"));
@@ -77,8 +75,7 @@ fn each_operator_of_regular_expressions_has_its_own_rewrites_except_in_the_store
             ("(re.* re.all)", "re.*"),
             ("(re.diff re.all re.all)", "re.diff"),
         ] {
-            add_reduced_with(&mut store, &format!("(str.in_re a {regex})"), |it| {
-                let signature = it.form.signature.as_mut().expect("one");
+            add_with_signature(&mut store, &format!("(str.in_re a {regex})"), |signature| {
                 signature.rewrites.operators = [rewrite.into()].into();
                 signature.rewrites.membership_only = membership_only;
             });
@@ -99,6 +96,6 @@ fn a_search_that_avoids_one_rewrite_of_regular_expressions_keeps_the_others() {
         &script("(str.in_re a (re.comp (re.* re.all)))"),
         &signature.key().avoided(),
     );
-    let text = empty(Path::new("")).setting().text(&without.expect("it has the operator"));
+    let text = without.expect("it has the operator").print();
     assert!(text.contains(r#"(str.in_re a (re.comp (re.range "0" "9")))"#), "{text}");
 }

@@ -19,7 +19,7 @@ fn diagnose(store: &mut Store, atom: &str, release: &str, doubt: Option<Doubt>) 
     id
 }
 
-fn plan_search(store: &Store, seconds: f64) -> Plan {
+pub(super) fn plan_search(store: &Store, seconds: f64) -> Plan {
     let searched = Searched {
         hunts: false,
         seconds,
@@ -157,7 +157,7 @@ fn a_second_merge_takes_over_what_a_run_has_reduced_since() {
     let mut run = of(&[]);
     let id = diagnose(&mut run, AT, "2", Some(Doubt::Unverified));
     let mut merge = run.clone();
-    run.note(id, Fact::Reduced(Box::new(Reduced::imported(script(AT)))));
+    reduce_to(&mut run, id, AT);
     confirm(&mut run, id);
 
     import::adopt(&mut merge, vec![run], &[]);

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
+use super::json;
 use crate::defects::hunt::findings::{Details, Report};
 use crate::defects::hunt::outcome::{Defect, Outcome, names};
 use crate::defects::reports::growth::PROGRAM;
@@ -135,8 +136,4 @@ impl HuntFolder {
 fn is_of_finding(name: &str) -> bool {
     [names::SCRIPT, names::REDUCED, names::REPORT, names::FINDING_JSON].contains(&name)
         || OPTIONAL.contains(&name)
-}
-
-fn json(value: &impl Serialize) -> String {
-    serde_json::to_string_pretty(value).unwrap_or_default()
 }

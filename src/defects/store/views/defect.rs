@@ -12,7 +12,7 @@ use crate::defects::reduce::size::Size;
 use crate::defects::reports::evidence::title;
 use crate::defects::reports::growth::{self, GrowthReport};
 use crate::defects::reports::severity::Severity;
-use crate::defects::reports::{CauseReport, DefectReport, Example, Member, Novelty, PatternReport};
+use crate::defects::reports::{CauseReport, DefectReport, Example, Member, PatternReport};
 use crate::defects::store::grouping::Cause;
 use crate::defects::store::link::Link;
 use crate::defects::store::{Entry, Signature, Store};
@@ -139,10 +139,7 @@ fn cause_report(
         known_limit: key.known_limit,
         theory: key.theory,
         support: best.support(),
-        rank: 0,
         doubt: store.doubt_of(cause),
-        related: None,
-        novelty: Novelty::New,
         diagnosis: diagnosis.or_else(|| explained?.diagnosis.clone()),
         onset: onset.or_else(|| explained?.onset.clone()),
         onset_as_found: as_found.and_then(|it| it.onset.clone()),
@@ -157,7 +154,6 @@ fn cause_report(
             None => best.location.as_deref().and_then(Location::function).map(str::to_owned),
         },
         growth: best.growing().and_then(|it| GrowthReport::of(it, store.setting().dialect)),
-        own_function: None,
         changed_function: best
             .signature()
             .and_then(Signature::only_change)
@@ -166,17 +162,16 @@ fn cause_report(
         joined: links.iter().map(|(_, link)| link.explain(&compared_key)).collect(),
         probable: count_probable(store, cause, probable),
         location: best.location.as_deref().cloned(),
+        // The list fills in what depends on the other defects.
+        ..CauseReport::default()
     }
 }
 
 /// The learned pattern that the cause's best script has, and how many of these members have it.
 fn pattern_report(store: &Store, cause: &Cause, members: &[usize]) -> Option<PatternReport> {
     let best = &store.entries[cause.best];
-    let (learned, pattern) = cause
-        .reduced
-        .iter()
-        .filter_map(|&(id, _)| store.entries[id].pattern.as_ref())
-        .find(|(_, pattern)| pattern.occurs(best.script()))?;
+    let mut patterns = cause.reduced_ids().filter_map(|id| store.entries[id].pattern.as_ref());
+    let (learned, pattern) = patterns.find(|(_, pattern)| pattern.occurs(best.script()))?;
 
     let unreduced = members.iter().map(|&id| &store.entries[id]).filter(|it| it.reduced.is_none());
     let explains = unreduced.filter(|entry| pattern.occurs(entry.script())).count();

@@ -7,6 +7,7 @@ use std::time::Duration;
 use super::own::{is_number, own_names, stem_of};
 use super::{
     CLUSTERS, COMMENTS, EXAMPLES, ISSUE, JSON, LIST, List, PROBABLE, REPORT, REPORT_JSON, SCRIPT,
+    json,
 };
 use crate::defects::explain::FLAME_GRAPH;
 use crate::defects::reports::CauseReport;
@@ -59,37 +60,27 @@ pub(super) fn of_defect(
     list: &List,
     defect: &DefectReport,
 ) -> BTreeMap<String, String> {
-    let mut files = vec![
-        (SCRIPT, defect.as_found.text.clone()),
-        (REDUCED, reduced_text(store, defect)),
-        (REPORT, short(store, &defect.markdown())),
-        (REPORT_JSON, serde_json::to_string_pretty(defect).unwrap_or_default()),
+    let is_private = !matches!(defect.public, Public::Original);
+    let private_growth = defect.cause.growth.as_ref().filter(|_| is_private);
+    let renamed = if let Public::Renamed(it) = &defect.public { Some(it) } else { None };
+    let location = defect.cause.location.as_ref();
+
+    let texts = [
+        (SCRIPT, Some(defect.as_found.text.clone())),
+        (REDUCED, Some(reduced_text(store, defect))),
+        (REPORT, Some(short(store, &defect.markdown()))),
+        (REPORT_JSON, Some(json(defect))),
+        (PROGRAM, defect.public_growth().map(|it| it.python.clone())),
+        (ATTACHMENT, defect.attachment().map(str::to_owned)),
+        (PRIVATE_PROGRAM, private_growth.map(|it| it.python.clone())),
+        (PRIVATE_NAMES, renamed.map(|it| it.names.clone())),
+        (PATTERN, defect.pattern.as_ref().map(|it| it.text.clone())),
+        (FLAME_GRAPH, location.and_then(|it| Some(short(store, &it.flame_graph()?)))),
+        (ISSUE, list.issue(defect)),
+        (benchexec::TASK, defect.confirmed.as_ref().map(|it| benchexec::task(REDUCED, it))),
     ];
-    files.extend(defect.public_growth().map(|it| (PROGRAM, it.python.clone())));
-    files.extend(defect.attachment().map(|it| (ATTACHMENT, it.to_owned())));
-    if !matches!(defect.public, Public::Original) {
-        files.extend(defect.cause.growth.as_ref().map(|it| (PRIVATE_PROGRAM, it.python.clone())));
-    }
-    if let Public::Renamed(renamed) = &defect.public {
-        files.push((PRIVATE_NAMES, renamed.names.clone()));
-    }
-    files.extend(defect.pattern.as_ref().map(|pattern| (PATTERN, pattern.text.clone())));
-    files.extend(
-        defect
-            .cause
-            .location
-            .as_ref()
-            .and_then(|location| Some((FLAME_GRAPH, short(store, &location.flame_graph()?)))),
-    );
-    files.extend(list.issue(defect).map(|text| (ISSUE, text)));
-    files.extend(
-        defect
-            .confirmed
-            .as_ref()
-            .map(|confirmed| (benchexec::TASK, benchexec::task(REDUCED, confirmed))),
-    );
     let mut files: BTreeMap<String, String> =
-        files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect();
+        texts.into_iter().filter_map(|(name, text)| Some((name.to_owned(), text?))).collect();
 
     let probable = choose_varied(&defect.probable_ids, MOST_PROBABLE, &store.entries);
     add_scripts(&mut files, EXAMPLES, &choose_examples(store, &defect.ids), store);

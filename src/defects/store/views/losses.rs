@@ -13,7 +13,7 @@ use super::{CLUSTERS, JSON, RECORD};
 use crate::defects::reports::Conditions;
 use crate::defects::reports::candidate::DefectRecord;
 use crate::defects::store::{Folder, Store};
-use msf_support::storage::{names, read_json, rendered};
+use msf_support::storage::read_json;
 
 /// What the views beside a store show.
 pub(in crate::defects::store) struct Witnesses {
@@ -39,14 +39,8 @@ struct ListedDefect {
 impl Witnesses {
     /// Call this before the store is read, because another process may be adding to both.
     pub(in crate::defects::store) fn read(root: &Path) -> Self {
-        let numbers = |name: &str| {
-            rendered::list(&root.join(name)).filter_map(|(name, _)| name.parse::<u32>().ok())
-        };
-        let defects = numbers(names::DEFECTS).map(Folder::Defect);
-        let candidates = numbers(names::CANDIDATES).map(Folder::Candidate);
-
         Witnesses {
-            folders: defects.chain(candidates).collect(),
+            folders: Folder::list(root).collect(),
             list: read_json(&root.join(JSON)).ok().flatten(),
         }
     }

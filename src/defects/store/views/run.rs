@@ -12,7 +12,7 @@ use super::candidate::Shown;
 use super::files::{list_optional, of_defect, reduced_text};
 use super::own::own_names;
 use super::{
-    CONFIRMATION, CONFIRMED, EXAMPLES, ISSUE, List, PROBABLE, RECORD, REPORT_JSON, SCRIPT,
+    CONFIRMATION, CONFIRMED, EXAMPLES, ISSUE, List, PROBABLE, RECORD, REPORT_JSON, SCRIPT, json,
 };
 use crate::defects::reports::candidate::{DefectRecord, DefectState};
 use crate::defects::store::{Candidate, Fact, Folder, Form, Store};
@@ -76,28 +76,18 @@ impl RunFolders {
     }
 
     /// Saves a candidate of the search in the store, unless it is there, and writes its folder.
+    /// `narrowed` is its smaller form, if the search knows one.
     pub(crate) fn add(
         &mut self,
         store: &mut Store,
         candidate: Candidate,
+        narrowed: Option<Form>,
     ) -> Result<(), RecordError> {
         let Some(id) = store.add_candidate(candidate) else { return Ok(()) };
-        self.save_new(store, id)
-    }
+        if let Some(form) = narrowed {
+            store.note(id, Fact::Narrowed(Box::new(form)));
+        }
 
-    /// The same for a candidate whose smaller form the search knows.
-    pub(crate) fn add_narrowed(
-        &mut self,
-        store: &mut Store,
-        candidate: Candidate,
-        form: Form,
-    ) -> Result<(), RecordError> {
-        let Some(id) = store.add_candidate(candidate) else { return Ok(()) };
-        store.note(id, Fact::Narrowed(Box::new(form)));
-        self.save_new(store, id)
-    }
-
-    fn save_new(&mut self, store: &mut Store, id: usize) -> Result<(), RecordError> {
         store.save()?;
         store.entries[id].folder.map_or(Ok(()), |folder| self.write_candidate(store, id, folder))
     }
@@ -253,13 +243,8 @@ impl RunFolders {
     /// Removes the folders that the store has given up, or sets them aside if they have files of
     /// the user. One with a number that the store never had is the user's, and stays.
     fn remove_others(&self, store: &Store) -> Result<(), RecordError> {
-        let numbers = |name: &str| {
-            let names = rendered::list(&self.root.join(name));
-            names.filter_map(|(name, _)| name.parse().ok()).filter(|&it| it <= store.last_folder)
-        };
-        let candidates = numbers(names::CANDIDATES).map(Folder::Candidate);
-        let others = candidates.chain(numbers(names::DEFECTS).map(Folder::Defect));
-        let others = others.filter(|it| !self.written.contains_key(it));
+        let others = Folder::list(&self.root)
+            .filter(|it| it.number() <= store.last_folder && !self.written.contains_key(it));
 
         let is_ours = own_names(store);
         for path in others.map(|it| it.path(&self.root)).filter(|it| it.is_dir()) {
@@ -281,8 +266,4 @@ impl RunFolders {
         }
         Ok(path)
     }
-}
-
-fn json(record: &DefectRecord) -> String {
-    serde_json::to_string_pretty(record).unwrap_or_default()
 }
