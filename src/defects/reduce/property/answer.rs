@@ -99,27 +99,15 @@ impl<'a> KeptAnswer<'a> {
         meter: &'a Meter,
         interrupt: &Interrupt,
     ) -> Result<Result<Self, Answer>, OracleError> {
-        let mut unsettled = KeptAnswer {
-            target,
-            reference: None,
-            ignored: None,
-            keeps,
-            answer: Answer::Timeout,
-            query: 0,
-            seconds: 0.0,
-            limit: limit.of_input(),
-            meter,
-            prescreen: Prescreen::default(),
-            quick_limit: None,
-        };
+        let mut unsettled =
+            KeptAnswer::new(target, keeps, Answer::Timeout, limit.of_input(), meter);
         let (answers, cpu_seconds) = unsettled.ask(target, script, unsettled.limit, interrupt)?;
         (unsettled.seconds, unsettled.limit) = (cpu_seconds, limit.of_candidates(cpu_seconds));
         let reference = reference.filter(|_| keeps == Keeps::Result);
-        let others = reference
-            .map(|it| unsettled.ask(it, script, unsettled.limit, interrupt))
-            .transpose()?
-            .unwrap_or_default()
-            .0;
+        let others = match reference {
+            Some(it) => unsettled.ask(it, script, unsettled.limit, interrupt)?.0,
+            None => Vec::new(),
+        };
         unsettled.quick_limit =
             (keeps == Keeps::Result && has_many_assertions(script)).then(|| unsettled.limit.into());
         unsettled.query = telling_query(&answers, &others);
@@ -128,10 +116,8 @@ impl<'a> KeptAnswer<'a> {
             .cloned()
             .unwrap_or_else(|| Answer::Rejected(format!("the script {NO_QUERY}")));
         let other = others.get(unsettled.query).cloned();
-        let (ignored, kept_reference) = (
-            other.clone().filter(|it| !it.is_solved()),
-            reference.zip(other.filter(Answer::is_solved)),
-        );
+        unsettled.ignored = other.clone().filter(|it| !it.is_solved());
+        unsettled.reference = reference.zip(other.filter(Answer::is_solved));
         let kept = match keeps {
             // An error during solving is a result, but one that comes without a query is not.
             Keeps::Result if answer.is_refusal() && !answers.is_empty() => {
@@ -142,11 +128,7 @@ impl<'a> KeptAnswer<'a> {
             Keeps::Crash => matches!(answer, Answer::Crash(_)),
             Keeps::InvalidModel => matches!(answer, Answer::InvalidModel(_)),
         };
-        Ok(if kept {
-            Ok(KeptAnswer { reference: kept_reference, ignored, answer, ..unsettled })
-        } else {
-            Err(answer)
-        })
+        Ok(if kept { Ok(KeptAnswer { answer, ..unsettled }) } else { Err(answer) })
     }
 
     /// The property that `target` crashes with this message; `limit` is each run's CPU time.
@@ -156,7 +138,16 @@ impl<'a> KeptAnswer<'a> {
         limit: Duration,
         meter: &'a Meter,
     ) -> Self {
-        let (keeps, answer) = (Keeps::Crash, Answer::Crash(message));
+        KeptAnswer::new(target, Keeps::Crash, Answer::Crash(message), limit, meter)
+    }
+
+    fn new(
+        target: &'a dyn Prover,
+        keeps: Keeps,
+        answer: Answer,
+        limit: Duration,
+        meter: &'a Meter,
+    ) -> Self {
         KeptAnswer {
             target,
             reference: None,
@@ -213,14 +204,12 @@ impl<'a> KeptAnswer<'a> {
         let check_model = self.keeps == Keeps::InvalidModel;
         let reply = prover.ask(&Question { script, seed: None, limit, check_model }, interrupt)?;
         self.meter.add(&reply.timed, ran_out(&reply.timed, limit));
-        Ok((
-            if self.keeps == Keeps::Result {
-                reply.answers(script)
-            } else {
-                vec![reply.timed.answer]
-            },
-            reply.timed.cpu_seconds,
-        ))
+
+        let seconds = reply.timed.cpu_seconds;
+        match self.keeps {
+            Keeps::Result => Ok((reply.answers(script), seconds)),
+            Keeps::Crash | Keeps::InvalidModel => Ok((vec![reply.timed.answer], seconds)),
+        }
     }
 
     fn judge_once(

@@ -11,7 +11,7 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{
-    Command, Exit, Interrupt, Limits, ProcessError, Run, Scratch, Stopped, find_program, run,
+    Command, Exit, Interrupt, Limits, ProcessError, Scratch, Stopped, find_program, run,
 };
 use msf_support::duration::round_seconds;
 
@@ -120,17 +120,13 @@ impl<'a> ExitCode<'a> {
         let command = Command::new(&self.shell).args(["-c", &line]);
         let run = run(command, &Limits::cpu(self.limit.as_secs_f64()), interrupt)?;
         let slow = matches!(run.stopped, Some(Stopped::Cpu | Stopped::Wall));
-        self.meter.add(&timed(&run), slow);
+        self.meter.add(&Timed::of(Answer::Unknown(String::new()), &run), slow);
         if run.stopped == Some(Stopped::Interrupted) {
             return Err(OracleError::Interrupted);
         }
         let ending = if slow { Ending::OutOfTime } else { Ending::Exit(run.exit) };
         Ok(Some((ending, run.stderr_text())))
     }
-}
-
-fn timed(run: &Run) -> Timed {
-    Timed::of(Answer::Unknown(String::new()), run)
 }
 
 impl Property for ExitCode<'_> {

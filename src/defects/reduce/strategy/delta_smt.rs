@@ -25,21 +25,16 @@ use nodes::{Node, Nodes};
 impl Search<'_> {
     /// The three phases, one node and one replacement at a time, as published.
     pub(super) fn by_delta_smt(&mut self) -> Result<(), Stop> {
-        self.search_boolean_layer()?;
+        self.replace_root(list_boolean_layer)?;
         self.substitute_in_breadth()?;
-        self.find_new_root()
+        self.replace_root(list_deeper_nodes)
     }
 
-    /// Replaces the root by one of its boolean children, while that keeps the property.
-    fn search_boolean_layer(&mut self) -> Result<(), Stop> {
+    /// Replaces the root by one of the listed nodes, while that keeps the property.
+    fn replace_root(&mut self, list: fn(&Script) -> Vec<TermId>) -> Result<(), Stop> {
         loop {
-            let roots: Vec<TermId> = self.best().assertions().collect();
-            let children: Vec<TermId> = match roots[..] {
-                [root] => boolean_children(self.best(), root),
-                _ => roots,
-            };
             let candidates: Vec<Script> =
-                children.into_iter().map(|child| asserting(self.best(), child)).collect();
+                list(self.best()).into_iter().map(|node| asserting(self.best(), node)).collect();
             if self.first(candidates)?.is_none() {
                 return Ok(());
             }
@@ -73,24 +68,6 @@ impl Search<'_> {
                 if self.first(edits.iter().map(|&edit| draft.with(&[edit])))?.is_some() {
                     break;
                 }
-            }
-        }
-    }
-
-    /// Replaces the root by any boolean node that occurs deeper.
-    fn find_new_root(&mut self) -> Result<(), Stop> {
-        loop {
-            let roots: Vec<TermId> = self.best().assertions().collect();
-            let is_root = |node: &TermId| roots[..] == [*node];
-            let deeper: Vec<TermId> =
-                levels(self.best()).into_iter().flatten().filter(|node| !is_root(node)).collect();
-            let boolean = deeper.into_iter().filter(|&node| {
-                self.best().terms.sort(node) == Sort::BOOL && self.best().terms.is_closed(node)
-            });
-            let candidates: Vec<Script> =
-                boolean.map(|node| asserting(self.best(), node)).collect();
-            if self.first(candidates)?.is_none() {
-                return Ok(());
             }
         }
     }
@@ -138,10 +115,22 @@ fn skipped(script: &Script, link: TermId) -> Option<TermId> {
     }
 }
 
-fn boolean_children(script: &Script, root: TermId) -> Vec<TermId> {
-    let terms = &script.terms;
-    let is_boolean = |&child: &TermId| terms.sort(child) == Sort::BOOL && terms.is_closed(child);
-    terms.arguments(root).iter().copied().filter(is_boolean).collect()
+/// The boolean children of the root.
+fn list_boolean_layer(script: &Script) -> Vec<TermId> {
+    let roots: Vec<TermId> = script.assertions().collect();
+    let [root] = roots[..] else { return roots };
+    script.terms.arguments(root).iter().copied().filter(|&it| can_be_root(script, it)).collect()
+}
+
+/// All boolean nodes below the root.
+fn list_deeper_nodes(script: &Script) -> Vec<TermId> {
+    let roots: Vec<TermId> = script.assertions().collect();
+    let nodes = levels(script).into_iter().flatten();
+    nodes.filter(|&node| roots[..] != [node] && can_be_root(script, node)).collect()
+}
+
+fn can_be_root(script: &Script, node: TermId) -> bool {
+    script.terms.sort(node) == Sort::BOOL && script.terms.is_closed(node)
 }
 
 /// The script with `root` as its only assertion, in the place of the first.

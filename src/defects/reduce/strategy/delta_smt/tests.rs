@@ -31,17 +31,18 @@ impl<F: Fn(&str) -> bool + Sync> Property for Rule<F> {
         rigour: Rigour,
         _: &Interrupt,
     ) -> Result<Judgement, OracleError> {
-        let text = script.print();
-        let assertions: Vec<&str> =
-            text.lines().filter_map(|line| line.strip_prefix("(assert ")).collect();
-        let assertions: Vec<&str> =
-            assertions.iter().filter_map(|line| line.strip_suffix(')')).collect();
-        let assertions = assertions.join("; ");
+        let assertions = print_assertions(script);
         if rigour == Rigour::Look {
             self.judged.lock().expect("one thread").push(assertions.clone());
         }
         Ok(if (self.holds)(&assertions) { Judgement::Holds } else { Judgement::Fails })
     }
+}
+
+fn print_assertions(script: &Script) -> String {
+    let text = script.print();
+    let terms = text.lines().filter_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'));
+    terms.collect::<Vec<_>>().join("; ")
 }
 
 /// What is left of these assertions, and the candidates, both as assertions.
@@ -62,10 +63,8 @@ fn reduced(
     };
     let reduction = reduce(&script, &property, &plan, &|_, _, _| {}, &Interrupt::new());
     let reduction = reduction.expect("no solver is asked").expect("the input has the property");
-    let text = reduction.script.print();
-    let left: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("(assert ")).collect();
-    let left: Vec<&str> = left.iter().filter_map(|line| line.strip_suffix(')')).collect();
-    (left.join("; "), property.judged.into_inner().expect("one thread"), reduction)
+    let left = print_assertions(&reduction.script);
+    (left, property.judged.into_inner().expect("one thread"), reduction)
 }
 
 /// The candidates of a script of which nothing can be taken away.
