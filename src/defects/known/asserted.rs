@@ -198,9 +198,9 @@ mod tests {
             "(assert (str.contains a \"a\"))(assert (or (> (str.to_int a) 5) (= a b)))\
              (assert (> (str.to_int a) 5))",
         );
-        let without = pattern(BOTH).neutralised(&with, Numbers::Same).expect("it occurs");
-        assert!(!pattern(BOTH).occurs(&without.script));
-        let text = without.script.print();
+        let (without, _) = pattern(BOTH).neutralised(&with, Numbers::Same).expect("it occurs");
+        assert!(!pattern(BOTH).occurs(&without));
+        let text = without.print();
         insta::assert_snapshot!(text, @r#"
         (declare-fun a () String)
         (declare-fun b () String)

@@ -68,46 +68,61 @@ impl Trial {
     }
 }
 
-/// Tries a pattern on fresh scripts of a fragment that contain it, [`SAMPLES`] at most.
-pub(super) fn try_out(
-    pattern: &Pattern,
-    fragment: &Fragment,
-    rng: &mut FuzzRng,
-    is_slow: IsSlow<'_>,
-) -> Result<Trial, OracleError> {
-    let sampler = Sampler::new(fragment);
-    let mut trial = Trial { pattern: pattern.clone(), slow: 0, tried: 0 };
-    while trial.tried < SAMPLES {
-        let Some(script) = sampler.script(pattern, rng) else { break };
-        trial.tried += 1;
-        trial.slow += u32::from(is_slow(&script)?);
-        let quick = trial.tried - trial.slow;
-        let is_plain = trial.slow == FIRST_SAMPLES && quick == 0;
-        if is_plain || 2 * trial.slow >= SAMPLES || 2 * quick > SAMPLES {
-            break;
-        }
-    }
-    Ok(trial)
+/// Asks the target about scripts of a fragment, and keeps what comes of that.
+struct Learner<'a> {
+    sampler: Sampler,
+    rng: &'a mut FuzzRng,
+    is_slow: IsSlow<'a>,
+    lesson: Lesson,
 }
 
-/// Whether the target is slow on most of a few fresh scripts that contain a pattern with wider
-/// bit-vectors; not so if it has none that could be wider.
-fn is_slow_when_wider(
-    pattern: &Pattern,
-    fragment: &Fragment,
-    rng: &mut FuzzRng,
-    is_slow: IsSlow<'_>,
-) -> Result<bool, OracleError> {
-    let sampler = Sampler::new(fragment);
-    let (mut slow, mut quick) = (0, 0);
-    while slow.max(quick) <= WIDER_SAMPLES / 2 {
-        let wide = widened(pattern, between(rng, 1, WIDER_BITS));
-        let Some(script) = wide.and_then(|wide| sampler.script(&wide, rng)) else {
-            return Ok(false);
-        };
-        if is_slow(&script)? { slow += 1 } else { quick += 1 }
+impl<'a> Learner<'a> {
+    fn new(fragment: &Fragment, rng: &'a mut FuzzRng, is_slow: IsSlow<'a>) -> Self {
+        Learner { sampler: Sampler::new(fragment), rng, is_slow, lesson: Lesson::default() }
     }
-    Ok(slow > quick)
+
+    /// Whether a pattern proves itself, and so is what was learned.
+    fn takes(&mut self, pattern: &Pattern) -> Result<bool, OracleError> {
+        let mut trial = self.try_out(pattern)?;
+        let is_passed = trial.is_passed();
+        if is_passed {
+            trial.pattern.wider = self.is_slow_when_wider(pattern)?;
+            self.lesson.pattern = Some(trial);
+        } else {
+            self.lesson.refused.push(trial);
+        }
+        Ok(is_passed)
+    }
+
+    /// Tries a pattern on fresh scripts that contain it, [`SAMPLES`] at most.
+    fn try_out(&mut self, pattern: &Pattern) -> Result<Trial, OracleError> {
+        let mut trial = Trial { pattern: pattern.clone(), slow: 0, tried: 0 };
+        while trial.tried < SAMPLES {
+            let Some(script) = self.sampler.script(pattern, self.rng) else { break };
+            trial.tried += 1;
+            trial.slow += u32::from((self.is_slow)(&script)?);
+            let quick = trial.tried - trial.slow;
+            let is_plain = trial.slow == FIRST_SAMPLES && quick == 0;
+            if is_plain || 2 * trial.slow >= SAMPLES || 2 * quick > SAMPLES {
+                break;
+            }
+        }
+        Ok(trial)
+    }
+
+    /// Whether the target is slow on most of a few fresh scripts that contain a pattern with wider
+    /// bit-vectors; not so if it has none that could be wider.
+    fn is_slow_when_wider(&mut self, pattern: &Pattern) -> Result<bool, OracleError> {
+        let (mut slow, mut quick) = (0, 0);
+        while slow.max(quick) <= WIDER_SAMPLES / 2 {
+            let wide = widened(pattern, between(self.rng, 1, WIDER_BITS));
+            let Some(script) = wide.and_then(|wide| self.sampler.script(&wide, self.rng)) else {
+                return Ok(false);
+            };
+            if (self.is_slow)(&script)? { slow += 1 } else { quick += 1 }
+        }
+        Ok(slow > quick)
+    }
 }
 
 /// The fragment in the logic that a core sets, if that has a grammar of its own: its pattern is
@@ -135,16 +150,10 @@ pub(crate) fn learn(
     is_slow: IsSlow<'_>,
 ) -> Result<Lesson, OracleError> {
     let fragment = in_logic_of(core, fragment).admitting(core);
-    let mut lesson = Lesson::default();
+    let mut learner = Learner::new(&fragment, rng, is_slow);
     let mut tried: Vec<String> = Vec::new();
     for term in applications(core).into_iter().take(MOST_APPLICATIONS) {
-        let mut study = Study {
-            core: core.clone(),
-            root: term,
-            sampler: Sampler::new(&fragment),
-            rng,
-            is_slow,
-        };
+        let mut study = Study { core: core.clone(), root: term, learner: &mut learner };
         if !study.is_needed()? {
             continue;
         }
@@ -154,33 +163,12 @@ pub(crate) fn learn(
             continue;
         }
         tried.push(text);
-        if lesson.takes(&pattern, &fragment, rng, is_slow)? {
-            return Ok(lesson);
+        if learner.takes(&pattern)? {
+            return Ok(learner.lesson);
         }
     }
-    assertions::learn(core, Symbol::new(name), &fragment, rng, is_slow, &mut lesson)?;
-    Ok(lesson)
-}
-
-impl Lesson {
-    /// Whether a pattern proves itself, and so is what was learned.
-    fn takes(
-        &mut self,
-        pattern: &Pattern,
-        fragment: &Fragment,
-        rng: &mut FuzzRng,
-        is_slow: IsSlow<'_>,
-    ) -> Result<bool, OracleError> {
-        let mut trial = try_out(pattern, fragment, rng, is_slow)?;
-        let is_passed = trial.is_passed();
-        if is_passed {
-            trial.pattern.wider = is_slow_when_wider(pattern, fragment, rng, is_slow)?;
-            self.pattern = Some(trial);
-        } else {
-            self.refused.push(trial);
-        }
-        Ok(is_passed)
-    }
+    assertions::learn(core, Symbol::new(name), &mut learner)?;
+    Ok(learner.lesson)
 }
 
 /// The closed applications of theory operators in what a script asserts, the smallest first.

@@ -24,5 +24,5 @@ mod wider;
 pub(crate) use learn::{Lesson, Trial, learn};
 pub(crate) use modulo::{Modulo, neutralised};
 pub(crate) use pattern::{Numbers, Pattern};
-pub(crate) use text::{PatternError, read, section, write};
+pub(crate) use text::{read, section, write};
 pub(crate) use whole::of_whole;

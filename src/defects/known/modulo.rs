@@ -1,7 +1,7 @@
 //! A property of scripts in which nothing known occurs: what is reduced to it is a defect of its
 //! own.
 
-use super::pattern::{Neutralised, Numbers, Pattern};
+use super::pattern::{Numbers, Pattern};
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::{Judgement, Property, Rigour};
 use msf_smt::smtlib::script::Script;
@@ -65,8 +65,7 @@ pub(crate) fn neutralised<'p>(
     let next = |script: &Script| {
         known.iter().find_map(|each| Some((each, each.neutralised(script, numbers)?)))
     };
-    while let Some((pattern, next)) = next(without.as_ref().unwrap_or(script)) {
-        let Neutralised { script, replaced: terms } = next;
+    while let Some((pattern, (script, terms))) = next(without.as_ref().unwrap_or(script)) {
         without = Some(script);
         match replaced.iter_mut().find(|(earlier, _)| earlier.name == pattern.name) {
             Some((_, count)) => *count += terms,

@@ -71,15 +71,6 @@ pub(crate) struct Pattern {
 /// What stands at the places of a pattern.
 pub(super) type Bindings = FxHashMap<TermId, TermId>;
 
-/// A script in which a pattern does not occur any more.
-#[derive(Clone, Debug)]
-pub(crate) struct Neutralised {
-    /// The script, with fresh variables where the pattern occurred, the same one for equal terms.
-    pub script: Script,
-    /// How many different terms were replaced.
-    pub replaced: usize,
-}
-
 impl Pattern {
     /// Whether `term` is an instance of `part` of the pattern, with these terms at its places, and
     /// those that this adds; what it adds is of no use if it is none. Where the part is an
@@ -167,8 +158,8 @@ impl Pattern {
     }
 
     /// The script with a fresh variable of its sort for each term that the pattern fits, up to its
-    /// numbers if those are free; `None` if it fits none.
-    pub(crate) fn neutralised(&self, script: &Script, numbers: Numbers) -> Option<Neutralised> {
+    /// numbers if those are free, and how many different terms those are; `None` if it fits none.
+    pub(crate) fn neutralised(&self, script: &Script, numbers: Numbers) -> Option<(Script, usize)> {
         let found: Vec<TermId> = self.occurrences(script, numbers).collect();
         if found.is_empty() {
             return None;
@@ -184,7 +175,7 @@ impl Pattern {
         for root in commands.iter_mut().filter(|each| asks(each)).flat_map(Command::terms_mut) {
             *root = terms.substitute(*root, |_, term| variables.get(&term).copied());
         }
-        Some(Neutralised { replaced: found.len(), script: script.compacted() })
+        Some((script.compacted(), found.len()))
     }
 
     /// The terms of a script that are instances, of a pattern of assertions those of its first
@@ -370,8 +361,8 @@ mod tests {
         assert!(!square.occurs(&wider) && is_resembled(&square, &wider));
         assert!(!is_resembled(&square, &at(10, "(bvneg #b00000000100)")), "another operator");
         assert!(square.neutralised(&wider, Numbers::Same).is_none());
-        let without = square.neutralised(&wider, Numbers::Any).expect("it is resembled");
-        assert!(!is_resembled(&square, &without.script));
+        let (without, _) = square.neutralised(&wider, Numbers::Any).expect("it is resembled");
+        assert!(!is_resembled(&square, &without));
     }
 
     #[test]
@@ -391,9 +382,9 @@ mod tests {
             "(declare-const var0 Int)(assert (= a (str.substr (str.substr a b 1) b var0)))\
              (assert (= (str.substr a b 1) \"x\"))",
         );
-        let without = pattern(SUBSTR).neutralised(&with, Numbers::Same).expect("it occurs");
-        assert!(!pattern(SUBSTR).occurs(&without.script));
-        let text = without.script.print();
+        let (without, _) = pattern(SUBSTR).neutralised(&with, Numbers::Same).expect("it occurs");
+        assert!(!pattern(SUBSTR).occurs(&without));
+        let text = without.print();
         insta::assert_snapshot!(text, @r#"
         (declare-fun a () String)
         (declare-fun b () Int)

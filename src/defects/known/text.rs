@@ -11,6 +11,8 @@
 
 use std::fmt;
 
+use anyhow::ensure;
+
 use super::asserted;
 use super::pattern::{Pattern, PlaceholderKind};
 use msf_smt::smtlib::dialect::Dialect;
@@ -20,6 +22,7 @@ use msf_smt::smtlib::sort::Sort;
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::smtlib::term::{Head, Parts, TermId, Terms};
 use msf_support::markdown::fenced;
+use msf_support::number::counted;
 
 /// The attribute of an application that is slow at larger widths of bit-vectors, too.
 const OR_WIDER: &str = ":or-wider";
@@ -29,41 +32,6 @@ const ASSERTIONS: &str = ":assertions";
 const ATTRIBUTES: [(&str, PlaceholderKind); 2] =
     [(":not-literal", PlaceholderKind::NotLiteral), (":literal", PlaceholderKind::Literal)];
 
-/// Why a text holds no patterns.
-#[derive(Debug, thiserror::Error)]
-pub(crate) enum PatternError {
-    /// It is no SMT-LIB script; says where and why.
-    #[error(transparent)]
-    Parse(#[from] parser::ParseError),
-    /// It defines nothing.
-    #[error(
-        "{file} holds no pattern: expected (define-fun NAME ((PLACE SORT) …) SORT APPLICATION)"
-    )]
-    Empty {
-        /// The file.
-        file: String,
-    },
-    /// It is of assertions, and a part of it cannot be one.
-    #[error(
-        "{file}: the pattern {name} is an assertion pattern ({ASSERTIONS}): expected a predicate \
-         with arguments, or `and` of such"
-    )]
-    NoAssertions {
-        /// The file.
-        file: String,
-        /// The pattern.
-        name: String,
-    },
-    /// A definition is a place or a literal alone, and so would occur everywhere.
-    #[error("{file}: the pattern {name} is not an application, so it would match everywhere")]
-    NoApplication {
-        /// The file.
-        file: String,
-        /// The pattern.
-        name: String,
-    },
-}
-
 /// The text of patterns, which [`read`] reads.
 pub(crate) fn write(patterns: &[&Pattern]) -> String {
     patterns.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n") + "\n"
@@ -72,10 +40,10 @@ pub(crate) fn write(patterns: &[&Pattern]) -> String {
 /// The section of a report on a pattern with this text, and on how it did on fresh scripts; its
 /// last sentence is left open, for what else it explains.
 pub(crate) fn section(text: &str, slow: u32, tried: u32) -> String {
-    let of_scripts = if tried == 1 { "script" } else { "scripts" };
+    let scripts = counted(tried as usize, "fresh script");
     format!(
         "\n## What is slow\n\n\
-         {}The target is slow on {slow} of {tried} fresh {of_scripts} with it, and quick on the \
+         {}The target is slow on {slow} of {scripts} with it, and quick on the \
          reduced script without it",
         fenced("smt2", text.trim_end())
     )
@@ -122,7 +90,7 @@ fn annotated(terms: &mut Terms, term: TermId, attribute: &str) -> TermId {
 }
 
 /// The patterns of a text, in its order.
-pub(crate) fn read(text: &str, file: &str) -> Result<Vec<Pattern>, PatternError> {
+pub(crate) fn read(text: &str, file: &str) -> anyhow::Result<Vec<Pattern>> {
     let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
     let script = parser::parse(text, file, &options)?;
     let definitions = script.commands.iter().filter_map(|command| match command {
@@ -132,9 +100,10 @@ pub(crate) fn read(text: &str, file: &str) -> Result<Vec<Pattern>, PatternError>
     let patterns: Vec<Pattern> = definitions
         .map(|definition| pattern(definition, &script.terms, file))
         .collect::<Result<_, _>>()?;
-    if patterns.is_empty() {
-        return Err(PatternError::Empty { file: file.to_owned() });
-    }
+    ensure!(
+        !patterns.is_empty(),
+        "{file} holds no pattern: expected (define-fun NAME ((PLACE SORT) …) SORT APPLICATION)"
+    );
     Ok(patterns)
 }
 
@@ -144,7 +113,7 @@ pub(in crate::defects::known) fn read_one(text: &str) -> Pattern {
     read(text, "test").expect("a pattern").remove(0)
 }
 
-fn pattern(definition: &Definition, terms: &Terms, file: &str) -> Result<Pattern, PatternError> {
+fn pattern(definition: &Definition, terms: &Terms, file: &str) -> anyhow::Result<Pattern> {
     let mut places: Vec<_> =
         definition.parameters.iter().map(|&(name, _)| (name, PlaceholderKind::Any)).collect();
     let mut own = Terms::new();
@@ -164,20 +133,19 @@ fn pattern(definition: &Definition, terms: &Terms, file: &str) -> Result<Pattern
         places.iter_mut().filter(|(place, _)| *place == name).for_each(|(_, place)| *place = kind);
         Some(own.import(terms, inner))
     });
-    if own.arguments(root).is_empty() {
-        return Err(PatternError::NoApplication {
-            file: file.to_owned(),
-            name: definition.name.as_str().to_owned(),
-        });
-    }
+
+    let name = definition.name.as_str();
+    ensure!(
+        !own.arguments(root).is_empty(),
+        "{file}: the pattern {name} is not an application, so it would match everywhere"
+    );
     let is_predicate =
         |&part: &TermId| own.sort(part) == Sort::BOOL && !own.arguments(part).is_empty();
-    if asserted && !asserted::parts(&own, root).iter().all(is_predicate) {
-        return Err(PatternError::NoAssertions {
-            file: file.to_owned(),
-            name: definition.name.as_str().to_owned(),
-        });
-    }
+    ensure!(
+        !asserted || asserted::parts(&own, root).iter().all(is_predicate),
+        "{file}: the pattern {name} is an assertion pattern ({ASSERTIONS}): expected a predicate \
+         with arguments, or `and` of such"
+    );
     Ok(Pattern { name: definition.name, places, terms: own, root, wider, asserted })
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::defects::known::{self, Pattern, PatternError};
+use crate::defects::known::{self, Pattern};
 use crate::defects::store::{Avoided, Operators, Signature, Store};
 use crate::fuzzing::record::Lesson;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
@@ -40,7 +40,7 @@ impl Knowledge {
     }
 
     /// Takes a lesson in.
-    pub(super) fn learn(&mut self, lesson: &Lesson) -> Result<(), PatternError> {
+    pub(super) fn learn(&mut self, lesson: &Lesson) -> anyhow::Result<()> {
         if let Some(text) = &lesson.pattern {
             self.patterns.extend(known::read(text, "known.jsonl")?);
         }

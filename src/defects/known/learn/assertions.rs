@@ -2,16 +2,13 @@
 //! matters. For solvers of today it mostly is a combination, `(> (str.to_int a) 0)` with
 //! `(str.contains a "a")`, either of which is quick alone.
 
+use super::Learner;
 use super::study::Study;
-use super::{IsSlow, Lesson};
 use crate::defects::known::asserted::conjuncts;
-use crate::defects::known::sample::Sampler;
 use crate::defects::oracle::OracleError;
-use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::smtlib::term::{Head, TermId};
-use msf_support::random::FuzzRng;
 
 /// A core with more assertions is not reduced, and is not asked about.
 const MOST: usize = 6;
@@ -22,18 +19,14 @@ const MOST: usize = 6;
 pub(super) fn learn(
     core: &Script,
     name: Symbol,
-    fragment: &Fragment,
-    rng: &mut FuzzRng,
-    is_slow: IsSlow<'_>,
-    lesson: &mut Lesson,
+    learner: &mut Learner<'_>,
 ) -> Result<(), OracleError> {
     let parts = conjuncts(core);
     if !(2..=MOST).contains(&parts.len()) || !is_plain(core) {
         return Ok(());
     }
     let Some((joined, root)) = joined(core, &parts) else { return Ok(()) };
-    let sampler = Sampler::new(fragment);
-    let mut study = Study { core: joined, root, sampler, rng: &mut *rng, is_slow: &mut *is_slow };
+    let mut study = Study { core: joined, root, learner };
     let needed = study.needed_parts()?;
     // A part that is a variable could only be a place, and so would occur everywhere.
     let is_variable = |&position: &usize| core.terms.arguments(parts[position]).is_empty();
@@ -41,7 +34,7 @@ pub(super) fn learn(
         return Ok(());
     }
     let pattern = study.generalised_parts(&needed, name)?;
-    lesson.takes(&pattern, fragment, rng, is_slow)?;
+    study.learner.takes(&pattern)?;
     Ok(())
 }
 

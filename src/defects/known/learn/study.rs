@@ -3,29 +3,25 @@
 
 use rustc_hash::FxHashMap;
 
-use super::is_value;
+use super::{Learner, is_value};
 use crate::defects::known::pattern::{Pattern, PlaceholderKind};
-use crate::defects::known::sample::Sampler;
 use crate::defects::oracle::OracleError;
 use msf_smt::operator::declarations::{fresh_variable, taken_names};
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::sort::Sort;
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::smtlib::term::{Head, Parts, TermId, Terms};
-use msf_support::random::FuzzRng;
 
 /// How many literals are tried in a place; most of them decide.
 const LITERALS: u32 = 3;
 
 /// One application of a core, or all that it asserts, as one conjunction.
-pub(super) struct Study<'b> {
+pub(super) struct Study<'s, 'a> {
     /// The core; once it is known what in the application can be a variable, with variables for all
     /// of that.
     pub(super) core: Script,
     pub(super) root: TermId,
-    pub(super) sampler: Sampler,
-    pub(super) rng: &'b mut FuzzRng,
-    pub(super) is_slow: &'b mut dyn FnMut(&Script) -> Result<bool, OracleError>,
+    pub(super) learner: &'s mut Learner<'a>,
 }
 
 /// A pattern in the making.
@@ -39,7 +35,7 @@ struct Draft {
     spots: Vec<(usize, Spot)>,
 }
 
-impl Study<'_> {
+impl Study<'_, '_> {
     /// Whether the target is quick with a fresh variable in the application's place.
     pub(super) fn is_needed(&mut self) -> Result<bool, OracleError> {
         Ok(!self.is_slow_with(&Spot::At(Vec::new()), Filling::Variable)?)
@@ -60,7 +56,7 @@ impl Study<'_> {
         for position in 0..self.core.terms.arguments(self.root).len() {
             let opened = self.with(&Spot::At(vec![position]), Filling::Variable);
             match opened {
-                Some(opened) if (self.is_slow)(&opened.0.compacted())? => {
+                Some(opened) if (self.learner.is_slow)(&opened.0.compacted())? => {
                     (self.core, self.root) = opened;
                 }
                 _ => needed.push(position),
@@ -122,7 +118,7 @@ impl Study<'_> {
                 (self.core, self.root) = opened;
             }
         }
-        if self.root != root && !(self.is_slow)(&self.core.compacted())? {
+        if self.root != root && !(self.learner.is_slow)(&self.core.compacted())? {
             (self.core, self.root) = (core, root);
         }
         Ok(())
@@ -197,7 +193,7 @@ impl Study<'_> {
     /// if nothing else can stand there.
     fn is_slow_with(&mut self, spot: &Spot, filling: Filling) -> Result<bool, OracleError> {
         self.with(spot, filling)
-            .map_or(Ok(false), |(script, _)| (self.is_slow)(&script.compacted()))
+            .map_or(Ok(false), |(script, _)| (self.learner.is_slow)(&script.compacted()))
     }
 
     /// The core with something else there in the application, and what becomes of that.
@@ -222,12 +218,11 @@ impl Study<'_> {
     fn filling(&mut self, script: &mut Script, term: TermId, filling: Filling) -> Option<TermId> {
         let sort = script.terms.sort(term);
         match filling {
-            // No solver declares variables of this sort.
-            Filling::Variable if sort == Sort::REGLAN => {
-                self.sampler.literal(&mut script.terms, sort, self.rng)
+            // No solver declares variables for regular expressions.
+            Filling::Variable if sort != Sort::REGLAN => {
+                Some(fresh_variable(script, &mut taken_names(script), sort))
             }
-            Filling::Variable => Some(fresh_variable(script, &mut taken_names(script), sort)),
-            Filling::Literal => self.sampler.literal(&mut script.terms, sort, self.rng),
+            _ => self.learner.sampler.literal(&mut script.terms, sort, self.learner.rng),
         }
     }
 

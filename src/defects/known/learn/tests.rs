@@ -11,12 +11,41 @@ fn script(assertions: &str) -> Script {
     Script::read(&text)
 }
 
+/// What comes of asking a target that is slow where `is_slow` says so.
+fn ask<T>(
+    fragment: &Fragment,
+    mut is_slow: impl FnMut(&Script) -> bool,
+    question: impl FnOnce(&mut Learner<'_>) -> Result<T, OracleError>,
+) -> T {
+    let mut is_slow = |script: &Script| Ok(is_slow(script));
+    question(&mut Learner::new(fragment, &mut rng_for(1, 0, 0), &mut is_slow)).expect("no solver")
+}
+
+fn learned_from(core: &Script, is_slow: impl Fn(&Script) -> bool) -> Lesson {
+    let mut is_slow = |script: &Script| Ok(is_slow(script));
+    learn(core, "known", &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow)
+        .expect("no solver")
+}
+
 /// What is learned of a core for a target that is slow wherever one of these occurs.
 fn learned(core: &str, slow: &[&str]) -> Lesson {
     let slow: Vec<Pattern> = slow.iter().map(|text| pattern(text)).collect();
-    let mut is_slow = |script: &Script| Ok(slow.iter().any(|each| each.occurs(script)));
-    learn(&script(core), "known", &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow)
-        .expect("no solver")
+    learned_from(&script(core), |script| slow.iter().any(|each| each.occurs(script)))
+}
+
+/// The core and its root after the study of its first assertion.
+fn studied(core: &Script, is_slow: impl Fn(&Script) -> bool) -> (Script, TermId) {
+    let root = core.assertions().next().expect("an assertion");
+    ask(&Fragment::standard(), is_slow, |learner| {
+        let mut study = Study { core: core.clone(), root, learner };
+        study.generalised(Symbol::new("known"))?;
+        Ok((study.core, study.root))
+    })
+}
+
+#[track_caller]
+fn assert_has(lesson: &Lesson, part: &str) {
+    assert!(text(lesson).contains(part), "{}", text(lesson));
 }
 
 fn text(lesson: &Lesson) -> String {
@@ -72,11 +101,7 @@ fn a_variable_that_stands_twice_is_one_place_only_where_that_matters() {
     let any = "(define-fun slow ((s String) (t String)) Bool (str.< (! s :not-literal) (! t \
                :not-literal)))";
     let lesson = learned("(assert (str.< a a))", &[any]);
-    assert!(
-        text(&lesson).contains("(str.< (! p0 :not-literal) (! p1 :not-literal))"),
-        "{}",
-        text(&lesson)
-    );
+    assert_has(&lesson, "(str.< (! p0 :not-literal) (! p1 :not-literal))");
 }
 
 #[test]
@@ -84,11 +109,8 @@ fn a_pattern_that_is_slow_on_few_scripts_that_contain_it_is_refused_and_the_next
 {
     let at = "(define-fun slow ((s String) (n Int)) Bool (= \"a\" (str.at s n)))";
     let lesson = learned("(assert (= \"a\" (str.at a b)))", &[at]);
-    assert!(
-        lesson.refused[0].pattern.to_string().ends_with("(str.at p0 p1))"),
-        "{}",
-        lesson.refused[0].pattern
-    );
+    let first = lesson.refused[0].pattern.to_string();
+    assert!(first.ends_with("(str.at p0 p1))"), "{first}");
     assert!(2 * lesson.refused[0].slow < lesson.refused[0].tried);
     assert!(text(&lesson).ends_with("(= \"a\" (str.at p0 p1)))"), "{}", text(&lesson));
 }
@@ -113,9 +135,7 @@ fn the_pattern_occurs_in_its_own_core() {
 fn an_over_general_pattern_of_a_user_is_found_out() {
     let general = pattern("(define-fun all ((s String) (n Int)) String (str.at s n))");
     let slow = pattern("(define-fun slow ((s String)) String (str.at s (! 0 :named zero)))");
-    let mut is_slow = |script: &Script| Ok(slow.occurs(script));
-    let trial = try_out(&general, &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow)
-        .expect("no solver");
+    let trial = ask(&Fragment::standard(), |it| slow.occurs(it), |it| it.try_out(&general));
     assert!(!trial.is_passed() && trial.tried > SAMPLES / 2, "{trial:?}");
 }
 
@@ -130,17 +150,12 @@ fn patterns_are_printed_as_they_are_read() {
 
 #[test]
 fn a_pattern_that_is_slow_when_it_is_wider_says_so() {
+    let core = Script::read(
+        "(set-logic QF_BV)(declare-const a (_ BitVec 9))(assert (= a (bvmul a a)))(check-sat)",
+    );
     let learned = |slow: &str| {
         let slow = pattern(slow);
-        let mut is_slow = |script: &Script| Ok(slow.occurs(script));
-        let core =
-            "(set-logic QF_BV)(declare-const a (_ BitVec 9))(assert (= a (bvmul a a)))(check-sat)";
-        let core = Script::read(core);
-        let fragment = &Fragment::standard();
-        text(
-            &learn(&core, "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow)
-                .expect("no solver"),
-        )
+        text(&learned_from(&core, |script| slow.occurs(script)))
     };
     let from_8 = "(define-fun slow ((x (_ BitVec 8)) (y (_ BitVec 8))) (_ BitVec 8) (! (bvmul x \
                   y) :or-wider))";
@@ -171,23 +186,12 @@ fn assertions_between_declarations_are_learned_together() {
                 (str.contains s t)) :assertions))";
     // A target that refuses what is not declared is quick.
     let pattern = pattern(slow);
-    let mut is_slow = |script: &Script| {
-        let text = script.to_text(Dialect::SmtLib26);
-        let read = parse(
-            &text.expect("it prints"),
-            "test",
-            &ParseOptions { dialect: Some(Dialect::SmtLib26) },
-        );
-        Ok(read.is_ok_and(|script| pattern.occurs(&script)))
-    };
-    let fragment = &Fragment::standard();
-    let lesson = learn(&script(core), "known", fragment, &mut rng_for(1, 0, 0), &mut is_slow)
-        .expect("no solver");
-    assert!(
-        text(&lesson).contains("(and (> (str.to_int p0) 0) (str.contains p0 p1))"),
-        "{}",
-        text(&lesson)
-    );
+    let lesson = learned_from(&script(core), |script| {
+        let text = script.to_text(Dialect::SmtLib26).expect("it prints");
+        let read = parse(&text, "test", &ParseOptions { dialect: Some(Dialect::SmtLib26) });
+        read.is_ok_and(|script| pattern.occurs(&script))
+    });
+    assert_has(&lesson, "(and (> (str.to_int p0) 0) (str.contains p0 p1))");
 }
 
 #[test]
@@ -219,9 +223,7 @@ fn a_trial_ends_as_soon_as_it_is_decided() {
         ("qqs", (5, 16, false)),
     ] {
         let mut next = answers.chars().cycle();
-        let mut is_slow = |_: &Script| Ok(next.next() == Some('s'));
-        let trial = try_out(&at, &Fragment::standard(), &mut rng_for(1, 0, 0), &mut is_slow)
-            .expect("no solver");
+        let trial = ask(&Fragment::standard(), |_| next.next() == Some('s'), |it| it.try_out(&at));
         assert_eq!((trial.slow, trial.tried, trial.is_passed()), expected, "{answers}");
     }
     assert!(!Trial { pattern: at, slow: 0, tried: 0 }.is_passed(), "nothing was tried");
@@ -234,9 +236,8 @@ fn three_of_five_wider_scripts_decide() {
     let fragment = Fragment::standard().in_logic("QF_BV");
     for (answers, expected) in [("sss", true), ("qqq", false), ("qqsss", true), ("ssqqq", false)] {
         let mut left = answers.chars();
-        let mut is_slow = |_: &Script| Ok(left.next().expect("it is not decided yet") == 's');
-        let found = is_slow_when_wider(&product, &fragment, &mut rng_for(1, 0, 0), &mut is_slow)
-            .expect("no solver");
+        let is_slow = |_: &Script| left.next().expect("it is not decided yet") == 's';
+        let found = ask(&fragment, is_slow, |it| it.is_slow_when_wider(&product));
         assert_eq!((found, left.as_str()), (expected, ""), "{answers}");
     }
 }
@@ -260,22 +261,18 @@ fn three_assertions_are_learned_together_and_one_is_not() {
     let core =
         script("(assert (> (str.to_int a) 0))(assert (< b 7))(assert (str.contains a \"a\"))");
     let together = |slow: &str| {
-        let (slow, mut lesson) = (pattern(slow), Lesson::default());
-        let mut is_slow = |script: &Script| Ok(slow.occurs(script));
-        let (name, fragment) = (Symbol::new("known"), Fragment::standard());
-        assertions::learn(&core, name, &fragment, &mut rng_for(1, 0, 0), &mut is_slow, &mut lesson)
-            .expect("no solver");
-        lesson
+        let slow = pattern(slow);
+        let is_slow = |script: &Script| slow.occurs(script);
+        ask(&Fragment::standard(), is_slow, |learner| {
+            assertions::learn(&core, Symbol::new("known"), learner)?;
+            Ok(learner.lesson.clone())
+        })
     };
     let three = together(
         "(define-fun slow ((s String) (n Int)) Bool (! (and (> (str.to_int s) 0) (< n 7) \
          (str.contains s \"a\")) :assertions))",
     );
-    assert!(
-        text(&three).contains("(and (> (str.to_int p0) 0) (< p1 7) (str.contains p0 \"a\"))"),
-        "{}",
-        text(&three)
-    );
+    assert_has(&three, "(and (> (str.to_int p0) 0) (< p1 7) (str.contains p0 \"a\"))");
     let one = together("(define-fun slow ((n Int)) Bool (< n 7))");
     assert!(one.pattern.is_none() && one.refused.is_empty());
 }
@@ -285,17 +282,14 @@ fn every_place_gets_a_variable_but_one_for_a_regular_expression() {
     let core = script("(assert (str.in_re (str.++ a \"x\") (re.* (str.to_re \"b\"))))");
     let root = core.assertions().next().expect("an assertion");
     let regex = core.terms.arguments(root)[1];
-    let mut is_slow = |script: &Script| {
+    let (core, root) = studied(&core, |script| {
         let is_of_regex =
             |command: &Command| matches!(command, Command::Declare(it) if it.sort == Sort::REGLAN);
         assert!(!script.commands.iter().any(is_of_regex), "no solver reads such a declaration");
-        Ok(true)
-    };
-    let (sampler, rng) = (Sampler::new(&Fragment::standard()), &mut rng_for(1, 0, 0));
-    let mut study = Study { core, root, sampler, rng, is_slow: &mut is_slow };
-    study.generalised(Symbol::new("known")).expect("no solver");
-    let arguments = study.core.terms.arguments(study.root);
-    assert!(matches!(study.core.terms.head(arguments[0]), Head::Constant(_)));
+        true
+    });
+    let arguments = core.terms.arguments(root);
+    assert!(matches!(core.terms.head(arguments[0]), Head::Constant(_)));
     assert_eq!(arguments[1], regex);
 }
 
@@ -304,9 +298,5 @@ fn places_that_take_a_variable_one_at_a_time_but_not_together_keep_their_terms()
     let core = script("(assert (= (str.at a b) (str.at a 1)))");
     let root = core.assertions().next().expect("an assertion");
     let at = pattern("(define-fun at ((s String) (n Int)) String (str.at s n))");
-    let mut is_slow = |script: &Script| Ok(at.occurs(script));
-    let (sampler, rng) = (Sampler::new(&Fragment::standard()), &mut rng_for(1, 0, 0));
-    let mut study = Study { core, root, sampler, rng, is_slow: &mut is_slow };
-    study.generalised(Symbol::new("known")).expect("no solver");
-    assert_eq!(study.root, root);
+    assert_eq!(studied(&core, |script| at.occurs(script)).1, root);
 }
