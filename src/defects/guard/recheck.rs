@@ -60,15 +60,12 @@ pub(crate) fn recheck(
     }
     let mut now = BTreeMap::new();
     for (name, ids) in reduced {
-        let cause = ids
-            .iter()
-            .map(|&id| &store.entries()[id])
-            .filter_map(|it| it.signature())
-            .min_by_key(|it| it.vagueness())
-            .map_or_default(Signature::headline);
+        let entries: Vec<&Entry> = ids.iter().map(|&id| &store.entries()[id]).collect();
+        let signatures = entries.iter().filter_map(|it| it.signature());
+        let cause = signatures.min_by_key(|it| it.vagueness()).map_or_default(Signature::headline);
         let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
         let mut failing = None;
-        for entry in ids.iter().map(|&id| &store.entries()[id]) {
+        for entry in &entries {
             if !passes(entry, was_fixed, session, interrupt)? {
                 failing = Some(store.setting().text(&entry.failing()));
                 break;
@@ -76,12 +73,11 @@ pub(crate) fn recheck(
         }
         let (fixed, returned) = (failing.is_none(), was_fixed && failing.is_some());
         let script = failing.filter(|_| returned).unwrap_or_default();
-        let by_luck = ids.iter().try_fold(returned, |by_luck, &id| {
-            let entry = &store.entries()[id];
+        let by_luck = entries.iter().try_fold(returned, |by_luck, entry| {
             let may_be_luck = by_luck && entry.growing().is_none();
             anyhow::Ok(may_be_luck && session.may_be_luck(entry.script(), interrupt)?)
         })?;
-        let doubt = ids.iter().map(|&id| store.entries()[id].doubt()).min().flatten();
+        let doubt = entries.iter().map(|it| it.doubt()).min().flatten();
         for id in ids.into_iter().filter(|_| fixed) {
             store.note(id, Fact::Dismissed(Dismissal::Answered));
         }

@@ -14,6 +14,7 @@ use crate::defects::hunt::outcome::names::FINDING_JSON;
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::omissions::describe_queries_after_exit;
 use crate::defects::oracle::performance::Confirmed;
+use crate::defects::oracle::queries::query_in;
 use crate::defects::results::{home_of, scripts_at};
 use crate::defects::store::Store;
 use crate::defects::store::views::{EXAMPLES, REPORT_JSON, SCRIPT};
@@ -109,10 +110,8 @@ impl Suite<'_> {
             omission: describe_queries_after_exit(&text),
             limit: LIMIT,
             checks_model: true,
-            checks_memory: false,
             is_generated: folder.is_some_and(is_generated),
-            found_in: None,
-            answered_by: None,
+            ..Test::default()
         };
         if let Some(confirmed) = folder.and_then(report_in).and_then(|report| report.confirmed) {
             test.fit_to(&confirmed);
@@ -122,15 +121,8 @@ impl Suite<'_> {
             test.expected.push(confirmed.verification.is_verified().then_some(confirmed.answer));
         } else if let Some(finding) = folder.and_then(finding_in) {
             test.found_in = finding.solvers.first().and_then(|it| it.parse().ok());
-            let query = finding
-                .because
-                .split_once("unsat to query ")
-                .and_then(|(_, rest)| rest.split(',').next()?.parse().ok())
-                .unwrap_or(1_usize);
-            if let Some(expected) = test
-                .expected
-                .get_mut(query.saturating_sub(1))
-                .filter(|_| finding.kind == FindingKind::RefutationUnsoundness)
+            if finding.kind == FindingKind::RefutationUnsoundness
+                && let Some(expected) = test.expected.get_mut(query_in(&finding.because))
             {
                 *expected = Some(Answer::Sat);
             }

@@ -158,8 +158,8 @@ impl Test {
         interrupt: &Interrupt,
     ) -> Result<Tested, OracleError> {
         let script = &*self.queries_alone();
-        let limit = &self.limit;
-        let question = Question::new(script, *limit);
+        let limit = self.limit;
+        let seconds = round_seconds(limit.as_secs_f64());
         let AllCommands { run, slow } = all;
         let answers = run.answers();
         let ended = |outcome, detail| {
@@ -167,6 +167,11 @@ impl Test {
             Ok(Tested { outcome, detail, is_wrong, seconds: run.seconds() })
         };
         let wrong = |detail| ended(Outcome::Fail, detail).map(|it| Tested { is_wrong: true, ..it });
+        let has_small_model = |query| {
+            let single = alone(script, query);
+            let question = Question::new(&single, limit / (4 * answers.len() as u32));
+            ModelSearch.ask(&question, interrupt).map(|reply| reply.timed.answer.is_solved())
+        };
         let is_judged = self.checks_model
             && !has_option_of_meaning(script)
             && !lists_optima(script, solver.name());
@@ -182,30 +187,13 @@ impl Test {
                 (Answer::Sat | Answer::Unsat, Some(expected)) if expected.is_solved() => {
                     return wrong(format!("{answer}{place}, expected {expected}"));
                 }
-                (Answer::Unsat, _)
-                    if is_judged
-                        && ModelSearch
-                            .ask(
-                                &Question {
-                                    script: &alone(script, query),
-                                    limit: *limit / (4 * answers.len() as u32),
-                                    ..question
-                                },
-                                interrupt,
-                            )?
-                            .timed
-                            .answer
-                            .is_solved() =>
-                {
+                (Answer::Unsat, _) if is_judged && has_small_model(query)? => {
                     return wrong(format!("unsat{place}, but small values satisfy it"));
                 }
                 (Answer::Sat | Answer::Unsat, _) => {}
                 (_, None) if query == 0 && is_warm_up_open => {}
                 (Answer::Timeout, _) if run.has_run_out() => {
-                    return ended(
-                        Outcome::Fail,
-                        format!("no answer{place} in {} s", round_seconds(limit.as_secs_f64())),
-                    );
+                    return ended(Outcome::Fail, format!("no answer{place} in {seconds} s"));
                 }
                 (Answer::Timeout, _) if run.says_nothing() => {
                     return ended(
@@ -219,7 +207,7 @@ impl Test {
                 _ => return ended(Outcome::Fail, format!("{answer}{place}")),
             }
         }
-        if self.checks_memory && Symptom::Memory.shows_in(&run.timed, None, *limit) {
+        if self.checks_memory && Symptom::Memory.shows_in(&run.timed, None, limit) {
             return ended(
                 Outcome::Fail,
                 format!("takes {} MB", run.timed.peak_memory_bytes / 1_000_000),
@@ -227,9 +215,7 @@ impl Test {
         }
         if let Some(SlowCommand { text, stopped: Some(run), .. }) = &slow {
             let why = match &run.answer {
-                Answer::Timeout => {
-                    format!("{text} does not end in {} s", round_seconds(limit.as_secs_f64()))
-                }
+                Answer::Timeout => format!("{text} does not end in {seconds} s"),
                 other => format!("{other} in {text}"),
             };
             return ended(Outcome::Fail, why);
@@ -240,7 +226,7 @@ impl Test {
             return ended(if is_done { Outcome::Pass } else { Outcome::Error }, detail);
         }
         if is_judged && answers == [Answer::Sat] {
-            let said = Testimony::of(solver, script, *limit, interrupt)?;
+            let said = Testimony::of(solver, script, limit, interrupt)?;
             if let Some(why) = said
                 .crash()
                 .map(|(message, _)| format!("crash ({message})"))

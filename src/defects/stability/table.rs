@@ -1,6 +1,6 @@
 //! The stability of scripts as it is printed.
 
-use std::fmt::{self, Write};
+use std::fmt::Write;
 
 use super::{Run, Stabilities, Stability, Verdict};
 use crate::defects::matrix::LeftOut;
@@ -11,13 +11,6 @@ use msf_support::markdown::{Table, plain, plain_cell};
 
 impl Stabilities {
     pub(crate) fn markdown(&self) -> String {
-        let mut out = String::new();
-        // A string cannot fail to be written to.
-        let _ = self.write(&mut out);
-        out
-    }
-
-    fn write(&self, out: &mut String) -> fmt::Result {
         let mut table = Table::of(&self.rows)
             .left("script", |row| plain_cell(&row.name))
             .left("solver", |row| plain_cell(&row.solver))
@@ -33,12 +26,11 @@ impl Stabilities {
             .right("slowest", |row| row.extremes().map_or("-".to_owned(), |[_, run]| run.cell()))
             .left("verdict", |row| row.verdict.words());
 
-        writeln!(
-            out,
+        let mut out = format!(
             "{table}\nThe counts are of forms that are answered within {} s. Times are CPU \
-             seconds.",
+             seconds.\n",
             round_seconds(self.limit_seconds)
-        )?;
+        );
         let remarks = self.rows.iter().flat_map(|row| {
             row.remarks()
                 .into_iter()
@@ -49,13 +41,12 @@ impl Stabilities {
             .iter()
             .map(|LeftOut { name, reason }| format!("{name} is left out: {reason}"));
         for (number, line) in remarks.chain(left_out).enumerate() {
-            writeln!(out, "{}- {}", if number == 0 { "\n" } else { "" }, plain(&line))?;
+            let _ = writeln!(out, "{}- {}", if number == 0 { "\n" } else { "" }, plain(&line));
         }
         if self.interrupted {
-            writeln!(out, "\nInterrupted: the table has only the rows that were finished.")
-        } else {
-            Ok(())
+            out.push_str("\nInterrupted: the table has only the rows that were finished.\n");
         }
+        out
     }
 }
 

@@ -22,23 +22,19 @@ pub(super) fn range(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Vec<Revision>> {
     check_whole(repo, interrupt)?;
-    let is_shallow = git(repo, &["rev-parse", "--is-shallow-repository"], interrupt)? == "true";
+    let ask = |arguments: &[&str]| git(repo, arguments, interrupt);
+    let is_shallow = ask(&["rev-parse", "--is-shallow-repository"])? == "true";
     let hint = if is_shallow {
         ", which is a shallow clone: run `git fetch --unshallow` in it"
     } else {
         ""
     };
     let [good, bad] = [ends.good, ends.bad].map(|end| {
-        git(
-            repo,
-            &["rev-parse", "--verify", "--end-of-options", &format!("{end}^{{commit}}")],
-            interrupt,
-        )
-        .with_context(|| format!("{end} is not a commit of {}{hint}", repo.display()))
+        ask(&["rev-parse", "--verify", "--end-of-options", &format!("{end}^{{commit}}")])
+            .with_context(|| format!("{end} is not a commit of {}{hint}", repo.display()))
     });
     let (good, bad) = (good?, bad?);
-    let is_ordered =
-        good != bad && git(repo, &["merge-base", "--is-ancestor", &good, &bad], interrupt).is_ok();
+    let is_ordered = good != bad && ask(&["merge-base", "--is-ancestor", &good, &bad]).is_ok();
     ensure!(
         is_ordered,
         "--good {} is not an ancestor of --bad {}; `git merge-base` names one",
@@ -46,24 +42,20 @@ pub(super) fn range(
         ends.bad
     );
     let log = |range: &str| {
-        git(
-            repo,
-            &[
-                "log",
-                "--no-show-signature",
-                "--first-parent",
-                "--reverse",
-                "--abbrev=12",
-                "--format=%h%x09%p%x09%s",
-                range,
-                "--",
-            ],
-            interrupt,
-        )
+        ask(&[
+            "log",
+            "--no-show-signature",
+            "--first-parent",
+            "--reverse",
+            "--abbrev=12",
+            "--format=%h%x09%p%x09%s",
+            range,
+            "--",
+        ])
     };
     let lines = log(&format!("{good}^!"))? + "\n" + &log(&format!("{good}..{bad}"))?;
     // A commit without the good one in its history may lack a fix of it.
-    let later = git(repo, &["rev-list", "--ancestry-path", &format!("{good}..{bad}")], interrupt)?;
+    let later = ask(&["rev-list", "--ancestry-path", &format!("{good}..{bad}")])?;
     let later: BTreeSet<&str> = later.lines().chain([good.as_str()]).collect();
     // An abbreviated name sorts just before the whole one.
     let descends = |name: &str| {
