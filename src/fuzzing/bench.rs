@@ -7,6 +7,7 @@ use crate::defects::growth::{self, CountedGrowth, Patience};
 use crate::defects::oracle::candidate::is_quick;
 use crate::defects::oracle::performance::ConfirmSettings;
 use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::references::References;
 use crate::defects::reduce::property::Meter;
 use crate::defects::store::{self, Examine, Session, Solvers};
 use crate::fuzzing::blocks;
@@ -92,6 +93,12 @@ impl Bench {
         }
     }
 
+    /// The forms of the target and the references that screen.
+    fn screening_solvers(&self, interrupt: &Interrupt) -> (&Solver, &References) {
+        let Session { target, references, .. } = &self.session;
+        (target.screening(interrupt).solver(), references.screening(interrupt))
+    }
+
     /// The general generator for the parts that the run's generator names, with what its solvers
     /// accept.
     fn general(
@@ -104,8 +111,8 @@ impl Bench {
         if parts.is_empty() || !config.screens {
             return Ok(General::default());
         }
-        let target = session.target.screening(interrupt).solver();
-        let solvers = [target, session.references.screening(interrupt).first().unwrap_or(target)];
+        let (target, references) = self.screening_solvers(interrupt);
+        let solvers = [target, references.first().unwrap_or(target)];
         let shared = answers.vocabulary(solvers, &session.fragment, &parts, interrupt)?;
         let general = General::new(&shared, &parts, &session.fragment);
         anyhow::ensure!(!interrupt.is_set(), EvaluateError::Interrupted);
@@ -139,10 +146,7 @@ impl Bench {
         let fresh = swarm.as_ref().map_or(general as &dyn Generator, |swarm| swarm);
         let scripts: Vec<Script> =
             (0..CALIBRATION_SCRIPTS).map(|slot| fresh.generate(&mut rng_for(0, 0, slot))).collect();
-        let (target, references) = (
-            self.session.target.screening(interrupt).solver(),
-            self.session.references.screening(interrupt),
-        );
+        let (target, references) = self.screening_solvers(interrupt);
         let (variant, scheduled) = (config.variant, parts::is_scheduled(&config.generator));
         let ranks_by_difference = !variant.ignores_reference() && !variant.screens();
         Ok(Screening {
@@ -176,8 +180,7 @@ impl Bench {
     pub(crate) fn screening(self, config: &RunConfig, interrupt: &Interrupt) -> Self {
         if config.screening.is_some() {
             // Now, so that the user learns at the start which solver gets no fork server.
-            self.session.target.screening(interrupt);
-            self.session.references.screening(interrupt);
+            self.screening_solvers(interrupt);
         }
         Bench { screening: config.screening, follows_work: config.variant.follows_work(), ..self }
     }
@@ -190,14 +193,8 @@ impl Bench {
         answers: &mut Answers,
         interrupt: &Interrupt,
     ) -> anyhow::Result<(General, Option<CodeMap>)> {
-        let cover = |bench: &Bench| {
-            let target = bench.session.target.screening(interrupt).solver();
-            let references = bench.session.references.screening(interrupt);
-            let other_build = references.first().filter(|_| bench.session.setting().has_versions);
-            blocks::cover(target, other_build, interrupt)
-        };
         let prepared =
-            self.prepare_with(config.wants_blocks().then_some(cover), config, answers, interrupt)?;
+            self.prepare_with(config.wants_blocks(), None, config, answers, interrupt)?;
 
         // Or the run would go without blocks for good.
         anyhow::ensure!(!(config.wants_blocks() && interrupt.is_set()), EvaluateError::Interrupted);
@@ -212,47 +209,39 @@ impl Bench {
         recorded: Option<&CodeMap>,
         interrupt: &Interrupt,
     ) -> anyhow::Result<General> {
-        let cover = |recorded: &CodeMap, bench: &Bench| {
-            let target = bench.session.target.screening(interrupt).solver();
-            let (code, breakpoints) = blocks::cover(target, None, interrupt)?;
-            anyhow::ensure!(
-                code.functions == recorded.functions,
-                "its code has changed since the run began"
-            );
-            Ok((code, breakpoints))
-        };
-        let cover = recorded.map(|recorded| move |bench: &Bench| cover(recorded, bench));
-        Ok(self.prepare_with(cover, config, answers, interrupt)?.0)
+        Ok(self.prepare_with(recorded.is_some(), recorded, config, answers, interrupt)?.0)
     }
 
     fn prepare_with(
         &mut self,
-        cover: Option<impl FnOnce(&Bench) -> anyhow::Result<(CodeMap, Breakpoints)> + Send>,
+        covers: bool,
+        recorded: Option<&CodeMap>,
         config: &RunConfig,
         answers: &mut Answers,
         interrupt: &Interrupt,
     ) -> anyhow::Result<(General, Option<CodeMap>)> {
-        let bench = &*self;
+        let cover = || {
+            let (target, references) = self.screening_solvers(interrupt);
+            let compares = recorded.is_none() && self.session.setting().has_versions;
+            let other_build = references.first().filter(|_| compares);
+            let (code, breakpoints) = blocks::cover(target, other_build, interrupt)?;
+            anyhow::ensure!(
+                recorded.is_none_or(|it| it.functions == code.functions),
+                "its code has changed since the run began"
+            );
+            anyhow::Ok((code, breakpoints))
+        };
         let (general, covered) = thread_pool(self.session.jobs())?
-            .join(|| bench.general(config, answers, interrupt), || cover.map(|cover| cover(bench)));
+            .join(|| self.general(config, answers, interrupt), || covers.then(cover));
+        let general = general?;
 
-        Ok((general?, covered.and_then(|covered| self.keep_breakpoints(covered, interrupt))))
-    }
-
-    fn keep_breakpoints(
-        &mut self,
-        covered: anyhow::Result<(CodeMap, Breakpoints)>,
-        interrupt: &Interrupt,
-    ) -> Option<CodeMap> {
-        if let (Err(why), false) = (&covered, interrupt.is_set()) {
-            note::once(&format!(
-                "{} gets no block coverage: {why:#}",
-                self.session.target.solver().label()
-            ));
+        if let (Some(Err(why)), false) = (&covered, interrupt.is_set()) {
+            let target = self.session.target.solver().label();
+            note::once(&format!("{target} gets no block coverage: {why:#}"));
         }
         let code;
-        (code, self.breakpoints) = covered.ok().unzip();
-        code
+        (code, self.breakpoints) = covered.and_then(Result::ok).unzip();
+        Ok((general, code))
     }
 
     /// Runs the solvers on a script, with screening if the run screens.
@@ -265,10 +254,7 @@ impl Bench {
         let Some(screening) = self.screening else {
             return self.evaluator.screen(bred, is_known, interrupt);
         };
-        let (target, references) = (
-            self.session.target.screening(interrupt).solver(),
-            self.session.references.screening(interrupt),
-        );
+        let (target, references) = self.screening_solvers(interrupt);
         let reads_counters =
             screening.compares_work && (self.breakpoints.is_none() || self.has_added_objectives);
         let comparing = match (self.follows_work, reads_counters) {

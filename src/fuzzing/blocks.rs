@@ -1,11 +1,10 @@
 //! Sets block coverage up for a run: finds the target's blocks, and the functions in which it
 //! differs from the reference.
 
-use std::path::Path;
-
 use anyhow::ensure;
 
 use crate::defects::explain::function_of;
+use crate::defects::results::name_of;
 use crate::fuzzing::search::reach::CodeMap;
 use msf_solvers::coverage::code::{Code, Function};
 use msf_solvers::solver::answer::Answer;
@@ -39,10 +38,6 @@ pub(crate) fn cover(
     let breakpoints = Breakpoints::new(&file, code.blocks)?;
     try_out(target, &breakpoints, interrupt)?;
     Ok((map, breakpoints))
-}
-
-fn name_of(file: &Path) -> String {
-    file.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
 fn try_out(

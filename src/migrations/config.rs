@@ -10,7 +10,7 @@ use crate::fuzzing::config::{Added, RunConfig, RunOptions, Screening};
 use crate::fuzzing::record::check_screening;
 use crate::fuzzing::screen::ScreeningLimits;
 use crate::fuzzing::search::Variant;
-use msf_support::storage::{RecordError, names};
+use msf_support::storage::{RecordError, if_there, names};
 
 const SCREENING_FILE: &str = "screening.toml";
 
@@ -62,10 +62,7 @@ fn add_screening_file(options: RunOptions, root: &Path) -> Result<RunOptions, Re
     if options.screening.is_some() || options.added.is_some() {
         return Ok(options);
     }
-    let text = match fs::read_to_string(&path) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(options),
-        text => text.map_err(RecordError::read(&path))?,
-    };
+    let Some(text) = if_there(&path, fs::read_to_string)? else { return Ok(options) };
     let file: ScreeningFile =
         toml::from_str(&text).map_err(|why| RecordError::damaged(&path, why))?;
     let screening = |limits| Screening {

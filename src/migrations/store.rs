@@ -249,17 +249,8 @@ fn examined(
                     folder.display()
                 ));
             }
-            let (script, report) =
-                (Stored(reported.unwrap_or(found)), evidence_in(&read(REPORT).unwrap_or_default()));
-            store.note(
-                id,
-                Fact::Judged(Box::new(Judgement {
-                    script,
-                    verdict: None,
-                    report,
-                    comparison: None,
-                })),
-            );
+            let report = read(REPORT).unwrap_or_default();
+            store.note(id, judged(reported.unwrap_or(found), None, &report));
             store.note(id, Fact::Numbered(record.number));
         }
         if let Some((ran, runs)) =
@@ -341,15 +332,7 @@ fn from_list(store: &mut Store, folder: &Path) {
         );
         let (Some(confirmed), Ok(report)) = (confirmed, report) else { continue };
         let verdict = Some(Verdict::Confirmed(Box::new(confirmed)));
-        store.note(
-            id,
-            Fact::Judged(Box::new(Judgement {
-                script: Stored(reported),
-                comparison: None,
-                verdict,
-                report: evidence_in(&report),
-            })),
-        );
+        store.note(id, judged(reported, verdict, &report));
         if keeps_numbers {
             store.note(id, Fact::Numbered(defect.number as u32));
         }
@@ -391,6 +374,11 @@ fn from_member(
     };
     store.note(id, fact);
     Some(id)
+}
+
+fn judged(script: Script, verdict: Option<Verdict>, report: &str) -> Fact {
+    let report = evidence_in(report);
+    Fact::Judged(Box::new(Judgement { script: Stored(script), verdict, report, comparison: None }))
 }
 
 /// A report up to the end of its evidence, whose last section is on the seeds.

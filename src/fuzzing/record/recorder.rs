@@ -80,7 +80,7 @@ impl Recorder {
             let rows = recorder.evaluations.keep_while(|row| row.generation <= generation)?;
             let generations =
                 recorder.generations.keep_while(|row| row.generation <= generation)?;
-            if rows != record.evaluations || generations != u64::from(generation) + 1 {
+            if rows != record.totals.evaluations || generations != u64::from(generation) + 1 {
                 let path = recorder.directory.path(names::EVALUATIONS);
                 checkpoint =
                     Err(RecordError::damaged(&path, "it lacks rows of finished generations"));

@@ -7,7 +7,6 @@ use super::breeding;
 use super::error::FuzzRunError;
 use super::running::FuzzRun;
 use super::setup::Source;
-use crate::fuzzing::record::TOLD;
 use msf_solvers::evaluate::evaluation::BredScript;
 use msf_support::storage::RecordError;
 
@@ -101,12 +100,10 @@ impl FuzzRun<'_> {
                 RecordError::NotRecorded { path: log.path(), id: other.id.0, generation }.into()
             );
         }
-        let note = format!(
+        self.setup.warn(&format!(
             "the scripts of generation {generation} are not recorded and come out differently \
              now, so the run takes another course from there"
-        );
-        tracing::warn!(target: TOLD, "{note}");
-        self.setup.monitor.note(&note);
+        ));
         self.recorder.rebred(generation, self.state.first_free_id(), self.clock.spent())?;
         Ok(())
     }

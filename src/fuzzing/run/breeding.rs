@@ -7,7 +7,7 @@ use rayon::prelude::*;
 
 use super::preset::Preset;
 use super::setup::Setup;
-use super::sources::{Fresh, Generation, ScriptSource, Unnumbered};
+use super::sources::{Fresh, Generation, ScriptSource, unnumbered};
 use super::state::State;
 use msf_smt::generator::STRINGS;
 use msf_smt::smtlib::canonical::canonical_hash;
@@ -67,9 +67,9 @@ fn begin(first: &mut Generation<'_>, beginners: u32) {
     for (file, script) in first.setup.seeds {
         let slot = first.bred.len() as u32;
         if first.number == 0 && slot < first.setup.config.population {
-            first.add(Unnumbered {
+            first.add(BredScript {
                 origin: Origin::Seed(file.clone()),
-                ..Unnumbered::new(slot, script.clone(), "")
+                ..unnumbered(slot, script.clone(), "")
             });
         }
     }
@@ -86,14 +86,10 @@ fn bred_scripts(generation: &mut Generation<'_>) -> Vec<Arc<BredScript>> {
         Arc::new(BredScript {
             id: ScriptId(first_id + place as u32),
             generation: number,
-            slot: bred.slot,
             // The arena of a script that was printed and read again is in this order too, so a
             // resumed run draws the same terms.
             script: bred.script.compacted(),
-            origin: bred.origin,
-            operator: bred.operator,
-            parents: bred.parents,
-            fingerprint: bred.fingerprint,
+            ..bred
         })
     });
     generation.setup.pool.install(|| numbered.collect())
@@ -108,7 +104,7 @@ fn remove_what_is_avoided(generation: &mut Generation<'_>) {
     }
 
     let mut all = std::mem::take(&mut generation.bred);
-    let neutralise = |each: &mut Unnumbered| {
+    let neutralise = |each: &mut BredScript| {
         // Outside of strings a theory has few operators, and without one of them it is another
         // theory.
         if state.schedule.is_some() && each.operator != STRINGS {

@@ -20,7 +20,10 @@ const TRIAL_SCRIPTS: u32 = 64;
 pub(crate) struct Extensions {
     pub(super) generators: Vec<AddedGenerator>,
     pub(super) mutators: Vec<AddedMutator>,
-    objectives: Vec<(String, Objective)>,
+    /// The names of the objectives of both kinds.
+    objectives: Vec<String>,
+    pub(super) feedbacks: Vec<Feedback>,
+    stateful: Vec<FirstState>,
 }
 
 #[derive(Clone, Debug)]
@@ -32,16 +35,13 @@ pub(super) struct AddedGenerator {
 #[derive(Clone, Debug)]
 pub(super) struct AddedMutator(pub(super) Arc<dyn Mutator>);
 
+/// Makes a stateful objective in its first state.
 #[derive(Clone)]
-enum Objective {
-    Pure(Feedback),
-    /// Makes the objective in its first state.
-    Stateful(Arc<dyn Fn() -> Stateful + Send + Sync>),
-}
+struct FirstState(Arc<dyn Fn() -> Stateful + Send + Sync>);
 
-impl std::fmt::Debug for Objective {
+impl std::fmt::Debug for FirstState {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(if matches!(self, Objective::Pure(_)) { "Pure" } else { "Stateful" })
+        f.write_str("Stateful")
     }
 }
 
@@ -65,7 +65,8 @@ impl Extensions {
     }
 
     pub(crate) fn add_objective(&mut self, name: &str, feedback: Feedback) {
-        self.objectives.push((name.to_owned(), Objective::Pure(feedback)));
+        self.objectives.push(name.to_owned());
+        self.feedbacks.push(feedback);
     }
 
     pub(crate) fn add_stateful_objective(
@@ -73,10 +74,8 @@ impl Extensions {
         name: &str,
         first: impl FnMut(&Sample<'_>) -> f64 + Clone + Send + Sync + 'static,
     ) {
-        self.objectives.push((
-            name.to_owned(),
-            Objective::Stateful(Arc::new(move || Box::new(first.clone()))),
-        ));
+        self.objectives.push(name.to_owned());
+        self.stateful.push(FirstState(Arc::new(move || Box::new(first.clone()))));
     }
 
     /// What a run records of them.
@@ -84,7 +83,7 @@ impl Extensions {
         Added {
             generators: self.generators.iter().map(|it| it.name.clone()).collect(),
             mutators: self.mutators.iter().map(|it| it.0.name().to_owned()).collect(),
-            objectives: self.objectives.iter().map(|(name, _)| name.clone()).collect(),
+            objectives: self.objectives.clone(),
         }
     }
 
@@ -111,26 +110,16 @@ impl Extensions {
 
     /// The same for a replay, whose scripts are all recorded.
     pub(crate) fn check_objectives(&self, run: &Added) -> anyhow::Result<()> {
-        check_same("objectives", &self.names().objectives, &run.objectives)
-    }
-
-    pub(super) fn feedbacks(&self) -> Vec<Feedback> {
-        let pure = |(_, it): &(_, Objective)| {
-            if let Objective::Pure(feedback) = it { Some(*feedback) } else { None }
-        };
-        self.objectives.iter().filter_map(pure).collect()
+        check_same("objectives", &self.objectives, &run.objectives)
     }
 
     /// Each in its first state.
     pub(super) fn stateful_objectives(&self) -> Vec<Stateful> {
-        let first = |(_, it): &(_, Objective)| {
-            if let Objective::Stateful(make) = it { Some(make()) } else { None }
-        };
-        self.objectives.iter().filter_map(first).collect()
+        self.stateful.iter().map(|make| make.0()).collect()
     }
 
     pub(super) fn has_state(&self) -> bool {
-        self.objectives.iter().any(|(_, it)| matches!(it, Objective::Stateful(_)))
+        !self.stateful.is_empty()
     }
 }
 

@@ -1,6 +1,7 @@
 //! Feedbacks: the objectives that a search maximises.
 
 use crate::fuzzing::search::Measured;
+use crate::fuzzing::search::design::{Design, Slowness};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 
@@ -33,9 +34,22 @@ pub(super) type Stateful = Box<dyn FnMut(&Sample<'_>) -> f64 + Send + Sync>;
 pub(crate) type Point = Vec<f64>;
 
 /// Eq. 1.
-pub(super) const RUNTIME_DIFFERENCE: Feedback = |it| it.measured.t_score;
-pub(super) const TARGET_TIME: Feedback = |it| it.measured.target_seconds;
-pub(super) const WORK_DIFFERENCE: Feedback = |it| it.work_ratio;
-pub(super) const COVERAGE: Feedback = |it| it.measured.coverage_score;
+const RUNTIME_DIFFERENCE: Feedback = |it| it.measured.t_score;
+const TARGET_TIME: Feedback = |it| it.measured.target_seconds;
+const WORK_DIFFERENCE: Feedback = |it| it.work_ratio;
+const COVERAGE: Feedback = |it| it.measured.coverage_score;
 /// Eq. 2.
-pub(super) const SIMPLICITY: Feedback = |it| -it.measured.complexity;
+const SIMPLICITY: Feedback = |it| -it.measured.complexity;
+
+/// The objectives of a variant.
+pub(super) fn feedbacks_of(design: Design) -> Vec<Feedback> {
+    let slowness = design.slowness.map(|slowness| match slowness {
+        Slowness::RuntimeDifference => RUNTIME_DIFFERENCE,
+        Slowness::TargetTime => TARGET_TIME,
+        Slowness::WorkDifference => WORK_DIFFERENCE,
+    });
+    let coverage = design.coverage.map(|_| COVERAGE);
+    let simplicity = design.prefers_simple.then_some(SIMPLICITY);
+
+    [slowness, coverage, simplicity].into_iter().flatten().collect()
+}

@@ -18,13 +18,17 @@ const WORTH_A_LINE: f64 = 0.02;
 impl FuzzRun<'_> {
     /// Takes in what the record says was learned before the next generation.
     pub(super) fn recall(&mut self) -> Result<(), FuzzRunError> {
-        let next = self.state.next_generation();
-        if !self.setup.config.learn || next == 0 {
+        if !self.setup.config.learn || self.state.next_generation() == 0 {
             return Ok(());
         }
         if let (Source::Replay(log), None) = (self.setup.source, &self.state.knowledge.replayed) {
             self.state.knowledge.replayed = Some(read_lessons(&log.root())?);
         }
+        self.take_in_recorded()
+    }
+
+    pub(crate) fn take_in_recorded(&mut self) -> Result<(), FuzzRunError> {
+        let next = self.state.next_generation();
         let recorded =
             self.state.knowledge.replayed.as_deref().unwrap_or_else(|| self.recorder.lessons());
         let recorded: Vec<Lesson> =
@@ -100,7 +104,7 @@ impl FuzzRun<'_> {
         self.recorder.lessons().iter().filter(|lesson| lesson.pattern.is_some()).count() as u64
     }
 
-    pub(crate) fn take_in(&mut self, lesson: &Lesson) -> Result<(), FuzzRunError> {
+    fn take_in(&mut self, lesson: &Lesson) -> Result<(), FuzzRunError> {
         self.recorder.lesson(lesson)?;
         let knowledge = &mut self.state.knowledge;
         knowledge.learn(lesson).map_err(|error| FuzzRunError::Checkpoint(error.to_string()))?;

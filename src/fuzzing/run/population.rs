@@ -6,12 +6,10 @@ use std::time::Duration;
 use crate::defects::oracle::candidate::is_quick;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::Measured;
-use crate::fuzzing::search::nsga2::Ranked;
 use msf_solvers::coverage::LineCounts;
 use msf_solvers::evaluate::behaviour::Behaviour;
 use msf_solvers::evaluate::evaluation::{BredScript, Evaluated, Observation};
 use msf_solvers::evaluate::{GLANCE, runtime};
-use msf_solvers::solver::answer::Answer;
 
 /// A script whose evaluation is known.
 #[derive(Clone, Debug)]
@@ -84,7 +82,8 @@ impl Known {
     }
 }
 
-/// A member of the population.
+/// A member of the population, or one of the parents and offspring that contend for a place in it
+/// (Algorithm 1, line 9). Those are ranked when they survive.
 #[derive(Clone, Debug)]
 pub(crate) struct Member {
     pub(crate) known: Known,
@@ -103,61 +102,12 @@ pub(crate) struct Member {
 }
 
 impl Member {
+    pub(super) fn newborn(known: Known, coverage_score: f64) -> Self {
+        Member { known, coverage_score, rank: 0, crowding: None, fruitless: 0, breeds: true }
+    }
+
     pub(crate) fn bred(&self) -> &BredScript {
         self.known.bred()
-    }
-}
-
-/// One of parents and offspring together (Algorithm 1, line 9).
-pub(crate) struct Contender {
-    pub(crate) known: Known,
-    pub(crate) coverage_score: f64,
-    pub(crate) fruitless: u32,
-    pub(crate) breeds: bool,
-}
-
-impl Contender {
-    /// As one who survives.
-    pub(crate) fn member(self, ranked: &Ranked) -> Member {
-        let Contender { known, coverage_score, fruitless, breeds } = self;
-        Member {
-            known,
-            coverage_score,
-            rank: ranked.rank,
-            crowding: ranked.crowding,
-            fruitless,
-            breeds,
-        }
-    }
-}
-
-/// Sums over all evaluations of the run.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Totals {
-    pub(crate) evaluations: u64,
-    pub(crate) invalid: u64,
-    /// Evaluations whose target somebody killed: invalid ones.
-    pub(crate) killed: u64,
-    /// Evaluations on which the target crashed.
-    pub(crate) crashed: u64,
-    pub(crate) timeouts: u64,
-    pub(crate) candidates: u64,
-    pub(crate) solver_seconds: f64,
-    /// What the search pays for of it.
-    pub(crate) charged_seconds: f64,
-}
-
-impl Totals {
-    /// Counts an evaluation.
-    pub(crate) fn count(&mut self, evaluated: &Evaluated) {
-        self.evaluations += 1;
-        self.invalid += u64::from(!evaluated.valid);
-        match evaluated.observation.target.answer {
-            Answer::Timeout => self.timeouts += 1,
-            Answer::Killed => self.killed += 1,
-            Answer::Crash(_) => self.crashed += 1,
-            _ => {}
-        }
     }
 }
 
@@ -168,6 +118,7 @@ mod tests {
     use crate::fuzzing::search::Variant;
     use msf_smt::smtlib::script::Script;
     use msf_solvers::evaluate::evaluation::Timed;
+    use msf_solvers::solver::answer::Answer;
 
     const LIMIT: Duration = Duration::from_secs(5);
 

@@ -1,18 +1,14 @@
-//! Turns a variant's design into script sources, feedbacks and a scheduler.
+//! Turns a variant's design into script sources and a scheduler.
 
-use super::feedback::{
-    COVERAGE, Feedback, RUNTIME_DIFFERENCE, SIMPLICITY, TARGET_TIME, WORK_DIFFERENCE,
-};
 use super::scheduler::{Elites, Kept, Lineages, Niches, Nsga2, Scheduler, Slowest};
 use super::setup::Setup;
 use super::sources::{
     Children, Extended, Fresh, Immigrants, Offspring, Probes, ScriptSource, Seeds, Smallest,
     Stringbreak, Theories,
 };
-use super::state::State;
 use crate::defects::store::MOST_PROBES;
 use crate::fuzzing::config::RunConfig;
-use crate::fuzzing::search::design::{Crowded, Design, Probing, Scripts, Selection, Slowness};
+use crate::fuzzing::search::design::{Crowded, Design, Probing, Scripts, Selection};
 use msf_smt::generator::is_of_stringfuzz;
 
 /// An added generator or mutator gets a slot for so many members of the population.
@@ -28,7 +24,6 @@ type Sources<'a> = Vec<(&'a dyn ScriptSource, u32)>;
 pub(crate) struct Preset<'a> {
     /// Each with its slots in a generation.
     pub(super) sources: Sources<'a>,
-    feedbacks: Vec<Feedback>,
     pub(super) scheduler: Box<dyn Scheduler>,
     /// The fresh scripts that a search without a population begins with.
     pub(super) beginners: u32,
@@ -54,15 +49,9 @@ impl<'a> Preset<'a> {
 
         Preset {
             sources,
-            feedbacks: feedbacks_of(design),
             scheduler: scheduler_of(design, config, archive),
             beginners: if design.scripts == Scripts::Stringbreak { 1 } else { config.population },
         }
-    }
-
-    /// The state before generation 0.
-    pub(super) fn first_state(&self, setup: &Setup<'_>) -> State {
-        State::new(setup, self.feedbacks.clone())
     }
 }
 
@@ -125,18 +114,6 @@ fn sources_of<'a>(scripts: Scripts, config: &RunConfig, archive: Kept) -> Source
         Scripts::Fresh => vec![(&Fresh, size)],
         Scripts::Smallest => vec![(&Smallest, size)],
     }
-}
-
-fn feedbacks_of(design: Design) -> Vec<Feedback> {
-    let slowness = design.slowness.map(|slowness| match slowness {
-        Slowness::RuntimeDifference => RUNTIME_DIFFERENCE,
-        Slowness::TargetTime => TARGET_TIME,
-        Slowness::WorkDifference => WORK_DIFFERENCE,
-    });
-    let coverage = design.coverage.map(|_| COVERAGE);
-    let simplicity = design.prefers_simple.then_some(SIMPLICITY);
-
-    [slowness, coverage, simplicity].into_iter().flatten().collect()
 }
 
 fn scheduler_of(design: Design, config: &RunConfig, archive: Kept) -> Box<dyn Scheduler> {

@@ -3,12 +3,11 @@
 use std::sync::Arc;
 
 use super::error::FuzzRunError;
-use super::population::{Known, Member, Totals};
-use super::preset::Preset;
+use super::population::{Known, Member};
 use super::setup::{Setup, Source};
 use super::state::State;
 use crate::fuzzing::record::format::{CheckpointRecord, EvaluationRow, MemberRecord};
-use crate::fuzzing::record::{Checkpoint, Recorder, TOLD};
+use crate::fuzzing::record::{Checkpoint, Recorder};
 use msf_smt::smtlib::canonical::{canonical_hash, hash_without_bound};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{self, ParseOptions};
@@ -26,14 +25,7 @@ pub(crate) fn checkpoint(state: &State) -> Checkpoint {
         generation: state.generation.unwrap_or(0),
         next_id: state.next_id,
         population: state.population.iter().map(member_record).collect(),
-        evaluations: state.totals.evaluations,
-        invalid: state.totals.invalid,
-        killed: state.totals.killed,
-        crashed: state.totals.crashed,
-        timeouts: state.totals.timeouts,
-        candidates: state.totals.candidates,
-        solver_seconds: state.totals.solver_seconds,
-        charged_seconds: state.totals.charged_seconds,
+        totals: state.totals,
         best_mean_t_score: state.best_mean_t_score,
     };
     Checkpoint { record, archive: state.archive.encode() }
@@ -67,20 +59,18 @@ pub(crate) fn resumed(
     setup: &Setup<'_>,
     recorder: &mut Recorder,
 ) -> Result<State, FuzzRunError> {
-    let Some(checkpoint) = checkpoint else { return Ok(Preset::of(setup).first_state(setup)) };
+    let Some(checkpoint) = checkpoint else { return Ok(State::new(setup)) };
     // No checkpoint holds the state of an added objective, so that must see every script again.
     if !setup.extensions.has_state() {
         match state(checkpoint, setup, recorder) {
             Err(error @ FuzzRunError::Checkpoint(_)) => {
-                let note = format!("{error}; going through the recorded evaluations instead");
-                tracing::warn!(target: TOLD, "{note}");
-                setup.monitor.note(&note);
+                setup.warn(&format!("{error}; going through the recorded evaluations instead"));
             }
             restored => return with_evaluations(restored?, setup, recorder),
         }
     }
     recorder.begin_anew()?;
-    Ok(Preset::of(setup).first_state(setup))
+    Ok(State::new(setup))
 }
 
 /// The state that a checkpoint holds, with the evaluations of its members from the record.
@@ -91,7 +81,7 @@ pub(crate) fn state(
 ) -> Result<State, FuzzRunError> {
     let Checkpoint { record, archive } = checkpoint;
     let unfit = |what: &dyn std::fmt::Display| FuzzRunError::Checkpoint(what.to_string());
-    let mut state = Preset::of(setup).first_state(setup);
+    let mut state = State::new(setup);
     state.archive = Archive::decode(archive, Arc::clone(&setup.lines.file_of_slot))
         .map_err(|error| unfit(&error))?;
     for each in &record.population {
@@ -102,16 +92,7 @@ pub(crate) fn state(
     state.seen = recorder.fingerprints_before(record.next_id)?.into_iter().collect();
     state.generation = Some(record.generation);
     state.next_id = record.next_id;
-    state.totals = Totals {
-        evaluations: record.evaluations,
-        invalid: record.invalid,
-        killed: record.killed,
-        crashed: record.crashed,
-        timeouts: record.timeouts,
-        candidates: record.candidates,
-        solver_seconds: record.solver_seconds,
-        charged_seconds: record.charged_seconds,
-    };
+    state.totals = record.totals;
     state.best_mean_t_score = record.best_mean_t_score;
     for lesson in recorder.lessons().iter().filter(|lesson| lesson.generation <= record.generation)
     {
@@ -164,9 +145,7 @@ fn known(
             bred.id
         )));
     };
-    let note = format!("the evaluation of script {} is lost; it is made again", bred.id);
-    tracing::warn!(target: TOLD, "{note}");
-    setup.monitor.note(&note);
+    setup.warn(&format!("the evaluation of script {} is lost; it is made again", bred.id));
     let observation = evaluate.observe(&bred, setup.interrupt)?;
     let evaluated = Evaluated::new(bred, observation, setup.config.limit);
     let trace_lines = recorder.evaluation_again(&evaluated, recorder.log().spent())?;

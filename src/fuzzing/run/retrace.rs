@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use super::error::FuzzRunError;
 use super::population::Known;
 use super::setup::{Setup, Source};
-use crate::fuzzing::record::{TOLD, TraceStore};
+use crate::fuzzing::record::TraceStore;
 use msf_solvers::evaluate::evaluate_batch;
 use msf_solvers::evaluate::evaluation::BredScript;
 use msf_solvers::trace::Trace;
@@ -26,9 +26,8 @@ pub(super) fn retrace(
     if lost.is_empty() {
         return Ok(Retraced::default());
     }
-    let note = format!("the traces of {} scripts are lost; these are evaluated again", lost.len());
-    tracing::warn!(target: TOLD, "{note}");
-    setup.monitor.note(&note);
+    let count = lost.len();
+    setup.warn(&format!("the traces of {count} scripts are lost; these are evaluated again"));
     let scripts: Vec<Arc<BredScript>> =
         lost.iter().map(|known| Arc::clone(&known.evaluated.bred)).collect();
     let mut traces = Retraced::default();

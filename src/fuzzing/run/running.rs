@@ -74,7 +74,7 @@ impl<'a> FuzzRun<'a> {
     /// A run before its generation 0. What `recorder` holds already is neither bred nor evaluated
     /// again.
     pub(crate) fn new(setup: Setup<'a>, recorder: Recorder) -> Self {
-        Self::in_state(setup, recorder, Preset::of(&setup).first_state(&setup))
+        Self::in_state(setup, recorder, State::new(&setup))
     }
 
     /// A run that goes on from this state.

@@ -1,7 +1,6 @@
 //! Schedulers: who survives a generation, and who has offspring in the next.
 
 mod lineages;
-mod mating;
 mod niches;
 
 pub(super) use lineages::Lineages;
@@ -11,15 +10,13 @@ use rustc_hash::FxHashMap;
 use super::cell::Cell;
 use super::error::FuzzRunError;
 use super::feedback::Point;
-use super::population::{Contender, Known, Member};
-use super::retrace::retrace;
+use super::population::{Known, Member};
 use super::setup::Setup;
 use super::state::State;
 use crate::fuzzing::record::Recorder;
 use crate::fuzzing::search::design::Crowded;
 use crate::fuzzing::search::elites::{self, Candidate, Quality};
 use crate::fuzzing::search::nsga2::crowding::distances;
-use crate::fuzzing::search::nsga2::sort::fronts;
 use crate::fuzzing::search::nsga2::survival::survivors;
 use crate::fuzzing::search::nsga2::tournament::by_dominance;
 use crate::fuzzing::search::nsga2::{Ranked, rank_tournament, trace_crowding};
@@ -50,7 +47,7 @@ pub(super) struct Contest<'a> {
     pub(super) state: &'a mut State,
     pub(super) recorder: &'a Recorder,
     /// The parents, then the offspring.
-    pub(super) contenders: &'a mut [Contender],
+    pub(super) contenders: &'a mut [Member],
     /// How many of them are parents.
     pub(super) parents: usize,
     /// The objectives of each.
@@ -88,8 +85,7 @@ impl Scheduler for Nsga2 {
             return state.scripts_at(rank_tournament(&ranks, count, rng));
         }
 
-        let point = |it: &Member| state.objectives(&it.known, it.coverage_score, setup.config);
-        let points: Vec<Point> = members.iter().map(point).collect();
+        let points = state.points(members, setup.config);
         let crowding: Vec<f64> = members.iter().map(|it| it.crowding.unwrap_or(0.0)).collect();
         state.scripts_at(by_dominance(&points, &crowding, count, rng))
     }
@@ -221,8 +217,8 @@ impl Contest<'_> {
             .zip(0..)
             .map(|(each, index)| (each.known.id(), index))
             .collect();
-        let of = |(index, contender): (usize, &Contender)| {
-            let Contender { known, fruitless, .. } = contender;
+        let of = |(index, contender): (usize, &Member)| {
+            let Member { known, fruitless, .. } = contender;
             let evaluated = &known.evaluated;
             // One whose slowness is known is as slow as what is given up after a glance.
             let is_known = self.state.knowledge.occurs_in(&evaluated.bred.script);
@@ -235,7 +231,6 @@ impl Contest<'_> {
                     // Eq. 1 is the target's time and its lead.
                     lead: ((evaluated.t_score - known.target_seconds(config.limit)) / limit)
                         .min(most),
-                    rarity: 0.0,
                     complexity: evaluated.complexity,
                 },
                 parents: ancestors
@@ -250,17 +245,12 @@ impl Contest<'_> {
 
     fn survivors_by_traces(self) -> Result<Vec<Ranked>, FuzzRunError> {
         let Contest { setup, state, recorder, contenders, points, .. } = self;
-        let (log, store, similarities) =
-            (setup.source.log(recorder), recorder.traces(), &mut state.similarities);
+        let similarities = &mut state.similarities;
         let mut failure = None;
         let ranked = survivors(&points, setup.config.population as usize, |front| {
             let members: Vec<&Known> =
                 front.iter().map(|&index| &contenders[index].known).collect();
-            if let Err(error) =
-                similarities.know(&members, log, setup.pool, setup.similarity, |lost| {
-                    retrace(setup, store, lost)
-                })
-            {
+            if let Err(error) = similarities.know(&members, setup, recorder) {
                 failure.get_or_insert(error);
             }
             trace_crowding(front, |one, other| {
@@ -272,18 +262,8 @@ impl Contest<'_> {
 }
 
 /// Ranks without crowding.
-pub(crate) fn ranked(objectives: &[Point], survivors: &[usize]) -> Vec<Ranked> {
-    let mut ranked: Vec<Ranked> = fronts(objectives)
-        .into_iter()
-        .enumerate()
-        .flat_map(|(rank, front)| front.into_iter().map(move |index| (rank, index)))
-        .map(|(rank, index)| Ranked {
-            index,
-            rank,
-            crowding: None,
-            survives: survivors.contains(&index),
-        })
-        .collect();
-    ranked.sort_unstable_by_key(|each| each.index);
-    ranked
+pub(crate) fn ranked(objectives: &[Point], alive: &[usize]) -> Vec<Ranked> {
+    // Without a place to fill, no front is asked for its crowding.
+    let all = survivors(objectives, 0, |_| Vec::new());
+    all.into_iter().map(|it| Ranked { survives: alive.contains(&it.index), ..it }).collect()
 }

@@ -1,17 +1,14 @@
 //! Tell: score parents and offspring, sort them, let the best survive, and record the generation.
 
-use std::sync::Arc;
-
 use super::batch::Batch;
 use super::error::FuzzRunError;
-use super::feedback::Point;
-use super::population::{Contender, Known, Member};
+use super::population::{Known, Member};
 use super::running::FuzzRun;
 use super::scheduler::Contest;
 use super::{restore, statistics};
 use crate::fuzzing::config::{CoverageMode, Rescore};
-use crate::fuzzing::record::format::EvaluationRow;
-use msf_solvers::coverage::{Archive, Mode, Rarity, reward};
+use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
+use msf_solvers::coverage::{Archive, Rarity, reward};
 use msf_solvers::evaluate::behaviour::rarities;
 
 impl FuzzRun<'_> {
@@ -42,10 +39,7 @@ impl FuzzRun<'_> {
         }
         self.state.exploration.prune();
 
-        let points: Vec<Point> = contenders
-            .iter()
-            .map(|it| self.state.objectives(&it.known, it.coverage_score, self.setup.config))
-            .collect();
+        let points = self.state.points(&contenders, self.setup.config);
         let ranked = self.preset.scheduler.survivors(Contest {
             setup: &self.setup,
             state: &mut self.state,
@@ -67,15 +61,9 @@ impl FuzzRun<'_> {
             }
             row.survives = Some(found.is_some_and(|(_, ranked)| ranked.survives));
         }
-        let fronts = ranked.iter().map(|each| each.rank + 1).max().unwrap_or(0);
-        self.state.population = contenders
-            .into_iter()
-            .zip(&ranked)
-            .filter(|(_, ranked)| ranked.survives)
-            .map(|(contender, ranked)| contender.member(ranked))
-            .collect();
+        self.state.keep_survivors(contenders, &ranked);
         self.state.end_generation();
-        let row = statistics::generation_row(&self.state, self.setup.config, &rows, fronts);
+        let row = statistics::generation_row(&self.state, self.setup.config, &rows, &ranked);
         self.state.note_mean_t_score(row.mean_t_score, generation);
         self.record_generation(&rows, &row, batch.cut_short.is_some())?;
         tracing::info!(
@@ -104,21 +92,18 @@ impl FuzzRun<'_> {
     fn record_generation(
         &mut self,
         rows: &[EvaluationRow],
-        row: &crate::fuzzing::record::format::GenerationRow,
+        row: &GenerationRow,
         cut_short: bool,
     ) -> Result<(), FuzzRunError> {
         let spent = self.clock.spent();
-        self.recorder.population(
-            row.generation,
-            self.state.population.iter().map(|member| member.known.id()),
-        )?;
+        let ids = || self.state.population.iter().map(|member| member.known.id());
+        self.recorder.population(row.generation, ids())?;
         if cut_short {
             // No checkpoint: a resumed run goes back to before this generation, and completes it.
             self.recorder.stopped(rows, row, self.state.similarities.used(), spent)?;
             return Ok(());
         }
-        let alive: rustc_hash::FxHashSet<u32> =
-            self.state.population.iter().map(|member| member.known.id()).collect();
+        let alive: rustc_hash::FxHashSet<u32> = ids().collect();
         let similarities = self.state.similarities.end_generation(|id| alive.contains(&id));
         self.recorder.generation(rows, row, &similarities, spent)?;
         if self.recorder.is_checkpoint_due() || self.reason_to_stop().is_some() {
@@ -129,32 +114,35 @@ impl FuzzRun<'_> {
 
     /// Parents and valid offspring with their coverage scores; raises the archive to the
     /// offspring's counts.
-    pub(crate) fn score(&mut self, offspring: Vec<Known>) -> Vec<Contender> {
+    pub(crate) fn score(&mut self, offspring: Vec<Known>) -> Vec<Member> {
         let config = self.setup.config;
         let mode = config.coverage_mode.reward();
-        let rescore = config.rescore == Rescore::EachGeneration;
-        let parents = std::mem::take(&mut self.state.population);
+        let score = |known: &Known, archive: &Archive| {
+            known.coverage().map_or(0.0, |counts| reward(counts, archive, mode))
+        };
         let archive = &mut self.state.archive;
-        let one_by_one = config.coverage_mode == CoverageMode::Paper;
-        let mut contenders: Vec<Contender> = Vec::with_capacity(parents.len() + offspring.len());
-        for parent in parents {
-            let coverage_score =
-                if rescore { score(&parent.known, archive, mode) } else { parent.coverage_score };
-            let Member { known, fruitless, breeds, .. } = parent;
-            contenders.push(Contender { known, coverage_score, fruitless, breeds });
-        }
-        for known in offspring.into_iter().filter(|known| known.evaluated.valid) {
-            let coverage_score = score(&known, archive, mode);
-            if one_by_one {
-                merge(archive, &known);
+
+        let mut contenders = std::mem::take(&mut self.state.population);
+        if config.rescore == Rescore::EachGeneration {
+            for parent in &mut contenders {
+                parent.coverage_score = score(&parent.known, archive);
             }
-            contenders.push(Contender { known, coverage_score, fruitless: 0, breeds: true });
+        }
+
+        let one_by_one = config.coverage_mode == CoverageMode::Paper;
+        for known in offspring.into_iter().filter(|known| known.evaluated.valid) {
+            let coverage_score = score(&known, archive);
+            if one_by_one && let Some(counts) = known.coverage() {
+                archive.merge(counts);
+            }
+            contenders.push(Member::newborn(known, coverage_score));
         }
         if !one_by_one {
-            for contender in &contenders {
-                merge(archive, &contender.known);
+            for counts in contenders.iter().filter_map(|it| it.known.coverage()) {
+                archive.merge(counts);
             }
         }
+
         if config.variant.scores_rarity() {
             let rarity =
                 Rarity::among(contenders.iter().filter_map(|contender| contender.known.coverage()));
@@ -177,20 +165,5 @@ impl FuzzRun<'_> {
             contenders.iter_mut().zip(scores).for_each(|(it, score)| it.coverage_score = score);
         }
         contenders
-    }
-}
-
-fn score(known: &Known, archive: &Archive, mode: Mode) -> f64 {
-    known
-        .evaluated
-        .observation
-        .coverage
-        .as_ref()
-        .map_or(0.0, |counts| reward(counts, archive, mode))
-}
-
-fn merge(archive: &mut Archive, known: &Known) {
-    if let Some(counts) = &known.evaluated.observation.coverage {
-        archive.merge(&Arc::clone(counts));
     }
 }

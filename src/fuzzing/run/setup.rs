@@ -9,7 +9,7 @@ use crate::defects::reduce::property::Meter;
 use crate::defects::store::{self, Examine};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::LineTable;
-use crate::fuzzing::record::{ObservationLog, Recorder};
+use crate::fuzzing::record::{ObservationLog, Recorder, TOLD};
 use crate::fuzzing::search::reach::CodeMap;
 use msf_smt::generator::general::General;
 use msf_smt::generator::{Generator, Grammar};
@@ -19,7 +19,6 @@ use msf_smt::smtlib::script::Script;
 use msf_smt::template::Template;
 use msf_solvers::evaluate::{Evaluate, Evaluator};
 use msf_solvers::solver::process::{Breakpoints, Interrupt};
-use msf_solvers::trace::Trace;
 
 /// Where evaluations come from.
 #[derive(Clone, Copy)]
@@ -80,9 +79,6 @@ pub(crate) trait ScreenTemplates: Sync {
     ) -> Result<Screening, store::Error>;
 }
 
-/// A way to compare two traces: symmetric, from 0 to 1.
-pub(super) type CompareTraces<'a> = &'a (dyn Fn(&Trace, &Trace) -> f64 + Sync);
-
 /// What a run works with.
 #[derive(Clone, Copy)]
 pub(crate) struct Setup<'a> {
@@ -112,13 +108,18 @@ pub(crate) struct Setup<'a> {
     pub(crate) breakpoints: Option<&'a Breakpoints>,
     /// Where evaluations come from.
     pub(crate) source: Source<'a>,
-    /// Eq. 3: [`trace::similarity`](msf_solvers::trace::similarity()), unless another way is to
-    /// be measured beside it.
-    pub(crate) similarity: CompareTraces<'a>,
     /// Breeds and compares traces. The run has as many jobs as this has threads.
     pub(crate) pool: &'a rayon::ThreadPool,
     /// The user's wish to stop.
     pub(crate) interrupt: &'a Interrupt,
     /// Who watches.
     pub(crate) monitor: &'a dyn Monitor,
+}
+
+impl Setup<'_> {
+    /// Tells the user, and the log.
+    pub(super) fn warn(&self, note: &str) {
+        tracing::warn!(target: TOLD, "{note}");
+        self.monitor.note(note);
+    }
 }

@@ -8,9 +8,10 @@ use rustc_hash::FxHashMap;
 
 use super::error::FuzzRunError;
 use super::population::Known;
-use super::retrace::Retraced;
-use super::setup::CompareTraces;
-use crate::fuzzing::record::{ObservationLog, Similarities};
+use super::retrace::{Retraced, retrace};
+use super::setup::Setup;
+use crate::fuzzing::record::{Recorder, Similarities};
+use msf_solvers::trace::similarity;
 use msf_support::storage::RecordError;
 
 /// Similarities by pairs of scripts' numbers, the lower first.
@@ -34,15 +35,14 @@ impl SimilarityCache {
     /// Makes sure that all pairs of a front are known.
     ///
     /// Two scripts without traces (because traces are off) share nothing that is known: their
-    /// similarity is 0. `retrace` makes the traces again that were lost.
+    /// similarity is 0. Traces that were lost are made again.
     pub(super) fn know(
         &mut self,
         front: &[&Known],
-        log: &ObservationLog,
-        pool: &rayon::ThreadPool,
-        compare: CompareTraces<'_>,
-        retrace: impl FnOnce(&[&Known]) -> Result<Retraced, FuzzRunError>,
+        setup: &Setup<'_>,
+        recorder: &Recorder,
     ) -> Result<(), FuzzRunError> {
+        let log = setup.source.log(recorder);
         let mut missing = Vec::new();
         for (place, one) in front.iter().enumerate() {
             for other in &front[place + 1..] {
@@ -56,13 +56,13 @@ impl SimilarityCache {
                 }
             }
         }
-        self.retraced.extend(retrace(&self.lost(&missing))?);
-        let compute = |(key, one, other): &Pair<'_>| match self.similarity(one, other, compare) {
+        self.retraced.extend(retrace(setup, recorder.traces(), &self.lost(&missing))?);
+        let compute = |(key, one, other): &Pair<'_>| match self.compare(one, other) {
             Some(value) => Ok((*key, value)),
             None => Err(RecordError::NoSimilarity { path: log.path(), one: key.0, other: key.1 }),
         };
-        let computed: Vec<_> =
-            pool.install(|| missing.par_iter().map(compute).collect::<Result<_, RecordError>>())?;
+        let each = missing.par_iter().map(compute);
+        let computed: Vec<_> = setup.pool.install(|| each.collect::<Result<_, RecordError>>())?;
         self.used.extend(computed.iter().copied());
         self.pairs.extend(computed);
         Ok(())
@@ -80,14 +80,14 @@ impl SimilarityCache {
     }
 
     /// Eq. 3; `None` if there was a trace, and it is not at hand.
-    fn similarity(&self, one: &Known, other: &Known, compare: CompareTraces<'_>) -> Option<f64> {
+    fn compare(&self, one: &Known, other: &Known) -> Option<f64> {
         let trace = |known: &Known| match &known.evaluated.observation.trace {
             Some(trace) => Some(Some(Arc::clone(trace))),
             None if known.trace_lines.is_none() => Some(None),
             None => self.retraced.get(&known.id()).cloned(),
         };
         match (trace(one), trace(other)) {
-            (Some(Some(one)), Some(Some(other))) => Some(compare(&one, &other)),
+            (Some(Some(one)), Some(Some(other))) => Some(similarity(&one, &other)),
             (Some(None), _) | (_, Some(None)) => Some(0.0),
             _ => None,
         }

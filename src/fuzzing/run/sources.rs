@@ -19,7 +19,7 @@ use super::setup::Setup;
 use super::state::State;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::evaluation::{Origin, ScriptId};
+use msf_solvers::evaluate::evaluation::BredScript;
 use msf_support::random::{FuzzRng, rng_for};
 
 /// How many scripts a slot tries before it stays empty.
@@ -46,27 +46,10 @@ pub(super) trait ScriptSource: Sync {
     }
 }
 
-/// A script that has no number yet.
-pub(super) struct Unnumbered {
-    pub(super) slot: u32,
-    pub(super) script: Script,
-    pub(super) fingerprint: u128,
-    pub(super) origin: Origin,
-    pub(super) operator: String,
-    pub(super) parents: Vec<ScriptId>,
-}
-
-impl Unnumbered {
-    pub(super) fn new(slot: u32, script: Script, operator: &str) -> Self {
-        Unnumbered {
-            slot,
-            fingerprint: canonical_hash(&script),
-            script,
-            origin: Origin::Generated,
-            operator: operator.to_owned(),
-            parents: Vec::new(),
-        }
-    }
+/// A script without parents. It gets its number and generation when all slots are filled.
+pub(super) fn unnumbered(slot: u32, script: Script, operator: &str) -> BredScript {
+    let fingerprint = canonical_hash(&script);
+    BredScript { fingerprint, operator: operator.to_owned(), ..BredScript::new(slot, script) }
 }
 
 /// A generation while its sources fill it.
@@ -75,19 +58,19 @@ pub(super) struct Generation<'a> {
     pub(super) state: &'a State,
     pub(super) scheduler: &'a dyn Scheduler,
     pub(super) number: u32,
-    pub(super) bred: Vec<Unnumbered>,
+    pub(super) bred: Vec<BredScript>,
 }
 
 impl Generation<'_> {
     /// Adds a script if the run has not seen it and it has not grown too large, and says whether it
     /// did.
-    pub(super) fn add(&mut self, bred: Unnumbered) -> bool {
+    pub(super) fn add(&mut self, bred: BredScript) -> bool {
         let is_added = self.is_new(&bred) && !is_overgrown(&bred, self.setup.seeds);
         self.bred.extend(is_added.then_some(bred));
         is_added
     }
 
-    fn is_new(&self, bred: &Unnumbered) -> bool {
+    fn is_new(&self, bred: &BredScript) -> bool {
         !self.state.seen.contains(&bred.fingerprint)
             && self.bred.iter().all(|it| it.fingerprint != bred.fingerprint)
     }
@@ -112,7 +95,7 @@ impl Generation<'_> {
     /// with the result that they would have one after the other.
     fn draw(&mut self, slots: Range<u32>, make: impl Make) {
         let each = slots.into_par_iter().filter_map(|slot| self.draw_new(slot, &make));
-        let drawn: Vec<Unnumbered> = self.setup.pool.install(|| each.collect());
+        let drawn: Vec<BredScript> = self.setup.pool.install(|| each.collect());
 
         for bred in drawn {
             let slot = bred.slot;
@@ -125,13 +108,13 @@ impl Generation<'_> {
         }
     }
 
-    fn draw_new(&self, slot: u32, make: &impl Make) -> Option<Unnumbered> {
+    fn draw_new(&self, slot: u32, make: &impl Make) -> Option<BredScript> {
         let mut rng = self.rng(slot);
         (0..ATTEMPTS).map_while(|_| make(slot, &mut rng)).find(|bred| self.is_new(bred))
     }
 }
 
-fn is_overgrown(bred: &Unnumbered, seeds: &[(String, Script)]) -> bool {
+fn is_overgrown(bred: &BredScript, seeds: &[(String, Script)]) -> bool {
     let size = bred.script.written_size();
     size > LARGEST_OFFSPRING
         && !bred.parents.is_empty()
@@ -139,14 +122,15 @@ fn is_overgrown(bred: &Unnumbered, seeds: &[(String, Script)]) -> bool {
 }
 
 /// Makes a script for a slot, or gives up.
-trait Make: Fn(u32, &mut FuzzRng) -> Option<Unnumbered> + Sync {}
+trait Make: Fn(u32, &mut FuzzRng) -> Option<BredScript> + Sync {}
 
-impl<F: Fn(u32, &mut FuzzRng) -> Option<Unnumbered> + Sync> Make for F {}
+impl<F: Fn(u32, &mut FuzzRng) -> Option<BredScript> + Sync> Make for F {}
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use msf_smt::smtlib::script::Command;
+    use msf_solvers::evaluate::evaluation::ScriptId;
 
     fn doubled(times: u32) -> Script {
         let mut script = Script::read("(assert true)");
@@ -159,10 +143,8 @@ mod tests {
 
     #[test]
     fn offspring_grow_to_a_limit_or_to_twice_a_seed() {
-        let child = |times| Unnumbered {
-            parents: vec![ScriptId(0)],
-            ..Unnumbered::new(0, doubled(times), "")
-        };
+        let child =
+            |times| BredScript { parents: vec![ScriptId(0)], ..unnumbered(0, doubled(times), "") };
         let seeds = [("seed".to_owned(), doubled(20))];
 
         assert_eq!([19, 20, 90].map(|times| is_overgrown(&child(times), &[])), [false, true, true]);

@@ -8,14 +8,15 @@ use rustc_hash::FxHashSet;
 
 use super::balance::Balance;
 use super::exploration::Exploration;
-use super::feedback::{Feedback, Point, Sample, Stateful};
+use super::feedback::{Feedback, Point, Sample, Stateful, feedbacks_of};
 use super::knowledge::Knowledge;
-use super::population::{Contender, Known, Member, Totals};
+use super::population::{Known, Member};
 use super::schedule::Schedule;
 use super::setup::Setup;
 use super::similarity::SimilarityCache;
 use crate::fuzzing::config::RunConfig;
-use crate::fuzzing::record::format::EvaluationRow;
+use crate::fuzzing::record::format::{EvaluationRow, Totals};
+use crate::fuzzing::search::nsga2::Ranked;
 use msf_smt::generator::small::Small;
 use msf_solvers::coverage::Archive;
 use msf_solvers::evaluate::evaluation::BredScript;
@@ -40,9 +41,9 @@ pub(crate) struct State {
     pub(super) similarities: SimilarityCache,
     /// What is known of defects.
     pub(super) knowledge: Knowledge,
-    /// The objectives of the preset.
+    /// The objectives of the variant.
     pub(super) feedbacks: Vec<Feedback>,
-    /// Those that the calling program adds. They follow the preset's, and the stateful ones follow
+    /// Those that the calling program adds. They follow the variant's, and the stateful ones follow
     /// them.
     added: Vec<Feedback>,
     stateful: Vec<Stateful>,
@@ -58,7 +59,7 @@ pub(crate) struct State {
 
 impl State {
     /// Before generation 0 of a run.
-    pub(super) fn new(setup: &Setup<'_>, feedbacks: Vec<Feedback>) -> Self {
+    pub(super) fn new(setup: &Setup<'_>) -> Self {
         State {
             generation: None,
             population: Vec::new(),
@@ -71,8 +72,8 @@ impl State {
             best_mean_t_score: (f64::NEG_INFINITY, 0),
             similarities: SimilarityCache::default(),
             knowledge: Knowledge::beforehand(setup.config.known_patterns()),
-            feedbacks,
-            added: setup.extensions.feedbacks(),
+            feedbacks: feedbacks_of(setup.config.variant.design()),
+            added: setup.extensions.feedbacks.clone(),
             stateful: setup.extensions.stateful_objectives(),
             next_seed: 0,
             small: OnceLock::new(),
@@ -94,7 +95,7 @@ impl State {
     }
 
     /// Shows a new script to the stateful objectives, and keeps their values with it.
-    pub(super) fn ask_stateful(&mut self, new: &mut Contender, config: &RunConfig) {
+    pub(super) fn ask_stateful(&mut self, new: &mut Member, config: &RunConfig) {
         if !self.stateful.is_empty() {
             let sample = self.sample(&new.known, new.coverage_score, config);
             // `max` also makes a NaN the worst value, so that scripts stay comparable.
@@ -104,7 +105,7 @@ impl State {
     }
 
     /// Where the search sees a script in objective space.
-    pub(crate) fn objectives(
+    pub(super) fn objectives(
         &self,
         known: &Known,
         coverage_score: f64,
@@ -113,6 +114,19 @@ impl State {
         let sample = self.sample(known, coverage_score, config);
         let values = self.feedbacks.iter().chain(&self.added).map(|feedback| feedback(&sample));
         values.chain(known.scores.iter().copied()).collect()
+    }
+
+    /// The objectives of each.
+    pub(crate) fn points(&self, members: &[Member], config: &RunConfig) -> Vec<Point> {
+        members.iter().map(|it| self.objectives(&it.known, it.coverage_score, config)).collect()
+    }
+
+    /// Makes the contenders that survive the population.
+    pub(crate) fn keep_survivors(&mut self, contenders: Vec<Member>, ranked: &[Ranked]) {
+        let alive = contenders.into_iter().zip(ranked).filter(|(_, it)| it.survives);
+        self.population = alive
+            .map(|(member, it)| Member { rank: it.rank, crowding: it.crowding, ..member })
+            .collect();
     }
 
     pub(super) fn has_added_objectives(&self) -> bool {

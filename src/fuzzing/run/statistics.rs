@@ -8,6 +8,7 @@ use crate::defects::oracle::candidate::{Failing, failing};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
 use crate::fuzzing::search::hypervolume::hypervolume;
+use crate::fuzzing::search::nsga2::Ranked;
 use crate::fuzzing::search::nsga2::sort::fronts;
 
 /// The complexity at which the third axis of the hypervolume is zero.
@@ -72,7 +73,7 @@ pub(crate) fn generation_row(
     state: &State,
     config: &RunConfig,
     rows: &[EvaluationRow],
-    fronts: usize,
+    ranked: &[Ranked],
 ) -> GenerationRow {
     let population = &state.population;
     let crowding: Vec<f64> = population
@@ -80,28 +81,21 @@ pub(crate) fn generation_row(
         .filter_map(|member| member.crowding)
         .filter(|crowding| crowding.is_finite())
         .collect();
-    let generation = state.generation.unwrap_or(0);
+    let evaluations = || population.iter().map(|member| &member.known.evaluated);
     GenerationRow {
-        generation,
+        generation: state.generation.unwrap_or(0),
         evaluations: rows.len() as u64,
         invalid: rows.iter().filter(|row| !row.valid).count() as u64,
         total_evaluations: state.totals.evaluations,
         population: population.len() as u64,
-        fronts: fronts as u64,
+        fronts: ranked.iter().map(|each| each.rank as u64 + 1).max().unwrap_or(0),
         front_size: population.iter().filter(|member| member.rank == 0).count() as u64,
         newcomers: rows.iter().filter(|row| row.survives == Some(true)).count() as u64,
         mean_t_score: mean(population, |known| known.evaluated.t_score),
-        max_t_score: population
-            .iter()
-            .map(|member| member.known.evaluated.t_score)
-            .fold(0.0, f64::max),
+        max_t_score: evaluations().map(|it| it.t_score).fold(0.0, f64::max),
         mean_target_seconds: mean(population, |known| known.target_seconds(config.limit)),
         mean_complexity: mean(population, |known| known.evaluated.complexity as f64),
-        min_complexity: population
-            .iter()
-            .map(|member| member.known.evaluated.complexity)
-            .min()
-            .unwrap_or(0),
+        min_complexity: evaluations().map(|it| it.complexity).min().unwrap_or(0),
         mean_lines: mean(population, |known| known.lines() as f64),
         total_lines: state.archive.covered_lines() as u64,
         mean_crowding: (!crowding.is_empty())

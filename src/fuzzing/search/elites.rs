@@ -18,8 +18,6 @@ pub(crate) struct Quality {
     pub slow: bool,
     /// How far the target is behind the reference, 0 to 1: what counts among quick scripts.
     pub lead: f64,
-    /// How rare what it covers is; 0 where that is not known.
-    pub rarity: f64,
     /// Eq. 2: what counts among slow scripts, because the least is the easiest to understand.
     pub complexity: u64,
 }
@@ -29,13 +27,11 @@ const STEPS: f64 = 32.0;
 
 impl Quality {
     /// `Greater` if this one is the better. A slow script is better than any quick one. Of slow
-    /// ones the less complex is better; of quick ones the one with the longer lead, then the one
-    /// that covers what is rarer.
+    /// ones the less complex is better; of quick ones the one with the longer lead.
     fn compare(&self, other: &Self) -> Ordering {
         let of_slow = || other.complexity.cmp(&self.complexity);
         let step = |each: &Self| (each.lead * STEPS).floor();
-        let of_quick =
-            || step(self).total_cmp(&step(other)).then(self.rarity.total_cmp(&other.rarity));
+        let of_quick = || step(self).total_cmp(&step(other));
         self.slow.cmp(&other.slow).then_with(|| if self.slow { of_slow() } else { of_quick() })
     }
 }
@@ -137,13 +133,13 @@ mod tests {
     use super::*;
     use msf_support::random::rng_for;
 
-    fn quick(cell: &str, lead: f64, rarity: f64, parents: &[usize]) -> Candidate<String> {
-        let quality = Quality { slow: false, lead, rarity, complexity: 10 };
+    fn quick(cell: &str, lead: f64, parents: &[usize]) -> Candidate<String> {
+        let quality = Quality { slow: false, lead, complexity: 10 };
         Candidate { cell: cell.to_owned(), quality, parents: parents.to_vec(), fruitless: 0 }
     }
 
     fn slow(cell: &str, complexity: u64, parents: &[usize]) -> Candidate<String> {
-        let quality = Quality { slow: true, lead: 1.0, rarity: 0.0, complexity };
+        let quality = Quality { slow: true, lead: 1.0, complexity };
         Candidate { cell: cell.to_owned(), quality, parents: parents.to_vec(), fruitless: 0 }
     }
 
@@ -157,14 +153,14 @@ mod tests {
     #[test]
     fn a_hand_worked_generation() {
         let mut candidates = [
-            quick("at", 0.1, 0.0, &[]),
-            quick("len", 0.5, 0.0, &[]),
+            quick("at", 0.1, &[]),
+            quick("len", 0.5, &[]),
             slow("substr", 20, &[]),
             // Offspring.
             slow("at", 30, &[0, 2]), // the first slow one of its cell: leads somewhere
             slow("substr", 12, &[2]), // simpler, and so the elite, but leads nowhere
-            quick("len", 0.4, 9.0, &[1]), // worse: leads nowhere
-            quick("++", 0.0, 0.0, &[0]), // a new cell
+            quick("len", 0.4, &[1]), // worse: leads nowhere
+            quick("++", 0.0, &[0]),  // a new cell
             slow("at", 40, &[1, 2]), // slow in a cell that was a quick one's, but not the simplest
         ];
         candidates[0].fruitless = 7;
@@ -176,24 +172,20 @@ mod tests {
     }
 
     #[test]
-    fn a_quick_script_is_the_better_by_its_lead_then_by_its_rarity_then_by_its_age() {
-        let leads = [quick("a", 0.2, 5.0, &[]), quick("a", 0.4, 0.0, &[])];
+    fn a_quick_script_is_the_better_by_its_lead_then_by_its_age() {
+        let leads = [quick("a", 0.2, &[]), quick("a", 0.4, &[])];
         assert_eq!(kept(&leads, 0, 9), [(1, 0)]);
         // Both are quick to within the jitter.
-        let rare =
-            [quick("a", 0.011, 5.0, &[]), quick("a", 0.013, 0.0, &[]), quick("a", 0.012, 6.0, &[])];
-        assert_eq!(kept(&rare, 0, 9), [(2, 0)]);
-        assert_eq!(kept(&[quick("a", 0.1, 1.0, &[]), quick("a", 0.1, 1.0, &[])], 0, 9), [(0, 0)]);
-        assert_eq!(kept(&[quick("a", 0.9, 9.0, &[]), slow("a", 90, &[])], 0, 9), [(1, 0)]);
+        let alike = [0.011, 0.013, 0.012].map(|lead| quick("a", lead, &[]));
+        assert_eq!(kept(&alike, 0, 9), [(0, 0)]);
+        assert_eq!(kept(&[quick("a", 0.1, &[]), quick("a", 0.1, &[])], 0, 9), [(0, 0)]);
+        assert_eq!(kept(&[quick("a", 0.9, &[]), slow("a", 90, &[])], 0, 9), [(1, 0)]);
     }
 
     #[test]
     fn generation_0_has_no_elites_before() {
         assert_eq!(kept(&[], 0, 9), []);
-        assert_eq!(
-            kept(&[quick("a", 0.0, 0.0, &[]), quick("b", 0.0, 0.0, &[])], 0, 9),
-            [(0, 0), (1, 0)]
-        );
+        assert_eq!(kept(&[quick("a", 0.0, &[]), quick("b", 0.0, &[])], 0, 9), [(0, 0), (1, 0)]);
     }
 
     #[test]

@@ -5,13 +5,14 @@
 //! or completed. They end as they are recorded: their evaluations, coverage and solver time count,
 //! and the population is the one that the run left.
 
+use std::path::Path;
 use std::sync::Arc;
 
 use super::kept::Kept;
 use super::mark;
 use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
 use crate::fuzzing::record::{Checkpoint, Recorder};
-use crate::fuzzing::run::population::{Contender, Known};
+use crate::fuzzing::run::population::{Known, Member};
 use crate::fuzzing::run::scheduler::ranked;
 use crate::fuzzing::run::{FuzzRun, FuzzRunError, Setup, Source, breeding, restore, statistics};
 use crate::fuzzing::search::nsga2::Ranked;
@@ -35,6 +36,11 @@ pub(crate) fn upgrade_checkpoint(
         return Ok(directory);
     }
     let mut run = FuzzRun::new(setup, Recorder::open(directory, setup.config)?);
+    upgrade(&mut run, &root)?;
+    Ok(run.recorder.into_directory())
+}
+
+fn upgrade(run: &mut FuzzRun<'_>, root: &Path) -> Result<(), FuzzRunError> {
     let mut rows: Vec<EvaluationRow> = read_sound_rows(&root.join(names::EVALUATIONS))?;
     let recorded: Vec<GenerationRow> = read_sound_rows(&root.join(names::GENERATIONS))?;
     // The ordinary loop repairs damaged tables by beginning anew, which needs the scripts.
@@ -59,59 +65,41 @@ pub(crate) fn upgrade_checkpoint(
         || last.map_or(0, |last| last + 1) < ended;
     if is_cut || (recorded.len() as u32) < first {
         let table = if is_cut { names::EVALUATIONS } else { names::GENERATIONS };
-        return if can_begin_anew {
-            Ok(run.recorder.into_directory())
-        } else {
-            Err(unrepairable(table))
-        };
+        return if can_begin_anew { Ok(()) } else { Err(unrepairable(table)) };
     }
-    let Some(last) = last.filter(|last| *last >= first) else {
-        return Ok(run.recorder.into_directory());
-    };
-    run.take_in_lessons()?;
-    let may_repeat = matches!(setup.source, Source::Solvers { .. })
+    let Some(last) = last.filter(|last| *last >= first) else { return Ok(()) };
+    run.take_in_recorded()?;
+    let may_repeat = matches!(run.setup.source, Source::Solvers { .. })
         && (last == first || run.recorder.scripts().has(first));
     if may_repeat && run.can_repeat_next()? {
-        return Ok(run.recorder.into_directory());
+        return Ok(());
     }
-    let kept = Kept::read(&root, &run, all)?;
+    let kept = Kept::read(root, run, all)?;
     let Some(evaluations) = run.evaluations(&rows, &kept)? else {
         // With a checkpoint, no more than the unfinished generation is at stake.
         let is_safe = last == first || can_begin_anew;
-        return if is_safe {
-            Ok(run.recorder.into_directory())
-        } else {
-            Err(unrepairable("observations/log"))
-        };
+        return if is_safe { Ok(()) } else { Err(unrepairable("observations/log")) };
     };
     if kept.survivors.is_none() {
-        setup.monitor.note(&format!(
+        run.setup.monitor.note(&format!(
             "the run's format keeps only some of its scripts: generation {last} ends as it is \
              recorded, and the best of the scripts that were kept go on"
         ));
     }
-    mark::mark_migrated(&root)?;
+    mark::mark_migrated(root)?;
     for generation in first..=last {
         let has_row = recorded.iter().any(|row| row.generation == generation);
         let of_it = evaluations.iter().filter(|(_, row)| row.generation == generation).cloned();
         if generation > first {
-            run.take_in_lessons()?;
+            run.take_in_recorded()?;
         }
         let (offspring, rows): (_, Vec<_>) = of_it.unzip();
         run.close(offspring, &rows, &kept, has_row)?;
     }
-    run.recorder.checkpoint(&restore::checkpoint(&run.state))?;
-    Ok(run.recorder.into_directory())
+    Ok(run.recorder.checkpoint(&restore::checkpoint(&run.state))?)
 }
 
 impl FuzzRun<'_> {
-    /// Takes in what the run learned before its next generation.
-    fn take_in_lessons(&mut self) -> Result<(), FuzzRunError> {
-        let next = self.state.next_generation();
-        let lessons = self.recorder.lessons().iter().filter(|lesson| lesson.generation == next);
-        lessons.cloned().collect::<Vec<_>>().iter().try_for_each(|lesson| self.take_in(lesson))
-    }
-
     /// Whether the scripts of the next generation are recorded, or are those that are bred today.
     fn can_repeat_next(&self) -> Result<bool, FuzzRunError> {
         let recorded = self.recorder.scripts().generation(self.state.next_generation())?;
@@ -165,29 +153,23 @@ impl FuzzRun<'_> {
         let size = self.state.population.len().max(config.population as usize);
         let contenders = self.score(offspring);
         let mut ranked = self.survival(&contenders, kept, size);
-        let fronts = ranked.iter().map(|each| each.rank + 1).max().unwrap_or(0);
         for (contender, ranked) in contenders.iter().zip(&mut ranked) {
             let id = contender.known.id();
             let in_row = || rows.iter().find(|row| row.id == id)?.crowding;
             ranked.crowding =
                 kept.front.iter().find(|row| row.id == id).map_or_else(in_row, |row| row.crowding);
         }
-        let alive = contenders.into_iter().zip(&ranked).filter(|(_, ranked)| ranked.survives);
-        self.state.population = alive.map(|(contender, ranked)| contender.member(ranked)).collect();
+        self.state.keep_survivors(contenders, &ranked);
         self.state.generation = Some(generation);
-        let row = statistics::generation_row(&self.state, config, rows, fronts);
+        let row = statistics::generation_row(&self.state, config, rows, &ranked);
         self.state.note_mean_t_score(row.mean_t_score, generation);
         Ok(self.recorder.close_generation(generation, rows.len(), (!has_row).then_some(&row))?)
     }
 
     /// Who survives: those that the run left as its population, else the `size` best whose scripts
     /// are stored.
-    fn survival(&self, contenders: &[Contender], kept: &Kept, size: usize) -> Vec<Ranked> {
-        let point = |each: &Contender| {
-            self.state.objectives(&each.known, each.coverage_score, self.setup.config)
-        };
-        let objectives: Vec<_> = contenders.iter().map(point).collect();
-        let mut ranked = ranked(&objectives, &[]);
+    fn survival(&self, contenders: &[Member], kept: &Kept, size: usize) -> Vec<Ranked> {
+        let mut ranked = ranked(&self.state.points(contenders, self.setup.config), &[]);
         let may_survive = |index: &usize| {
             let bred = &contenders[*index].known.evaluated.bred;
             kept.scripts.contains_key(&bred.fingerprint)

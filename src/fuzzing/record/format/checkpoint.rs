@@ -4,7 +4,8 @@
 use serde::{Deserialize, Serialize};
 
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::evaluation::{BredScript, Origin, ScriptId};
+use msf_solvers::evaluate::evaluation::{BredScript, Evaluated, Origin, ScriptId};
+use msf_solvers::solver::answer::Answer;
 
 /// One member of the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -68,7 +69,16 @@ pub(crate) struct CheckpointRecord {
     pub next_id: u32,
     /// The population, in slot order.
     pub population: Vec<MemberRecord>,
-    /// Evaluations so far.
+    #[serde(flatten)]
+    pub totals: Totals,
+    /// The best mean t-score of a generation so far, and the generation: what stagnation is
+    /// measured by.
+    pub best_mean_t_score: (f64, u32),
+}
+
+/// Sums over all evaluations of the run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Totals {
     pub evaluations: u64,
     /// Of these, how many were invalid.
     pub invalid: u64,
@@ -88,7 +98,18 @@ pub(crate) struct CheckpointRecord {
     /// Of these, what the search pays for.
     #[serde(default)]
     pub charged_seconds: f64,
-    /// The best mean t-score of a generation so far, and the generation: what stagnation is
-    /// measured by.
-    pub best_mean_t_score: (f64, u32),
+}
+
+impl Totals {
+    /// Counts an evaluation.
+    pub(crate) fn count(&mut self, evaluated: &Evaluated) {
+        self.evaluations += 1;
+        self.invalid += u64::from(!evaluated.valid);
+        match evaluated.observation.target.answer {
+            Answer::Timeout => self.timeouts += 1,
+            Answer::Killed => self.killed += 1,
+            Answer::Crash(_) => self.crashed += 1,
+            _ => {}
+        }
+    }
 }

@@ -17,7 +17,7 @@ mod summary;
 
 pub(crate) use crate::defects::reports::{DefectRecord, DefectState};
 pub(crate) use blocks::{BlocksRow, ChangedRow};
-pub(crate) use checkpoint::{CheckpointRecord, MemberRecord};
+pub(crate) use checkpoint::{CheckpointRecord, MemberRecord, Totals};
 pub(crate) use confirmed::ConfirmedRow;
 pub(crate) use coverage::{CoverageRow, LineTable};
 pub(crate) use environment::{Environment, SolverRecord};

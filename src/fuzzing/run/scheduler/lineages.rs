@@ -2,15 +2,17 @@
 //! ends when it stops improving. Without that, one family of costly but solvable scripts fills the
 //! population for good.
 
-use super::mating::MatingPool;
+use rustc_hash::FxHashMap;
+
 use super::{Contest, Kept, Nsga2, Scheduler};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::run::error::FuzzRunError;
 use crate::fuzzing::run::feedback::Point;
-use crate::fuzzing::run::population::{Contender, Known};
+use crate::fuzzing::run::population::{Known, Member};
 use crate::fuzzing::run::setup::Setup;
 use crate::fuzzing::run::state::State;
 use crate::fuzzing::search::nsga2::Ranked;
+use crate::fuzzing::search::nsga2::tournament::crowded_tournament;
 use msf_solvers::evaluate::behaviour::Behaviour;
 use msf_solvers::evaluate::evaluation::BredScript;
 use msf_support::random::FuzzRng;
@@ -73,23 +75,36 @@ impl Scheduler for Lineages {
         count: usize,
         rng: &mut FuzzRng,
     ) -> Vec<&'s BredScript> {
-        let mut pool = MatingPool::new(state, setup);
-        for member in &state.population {
-            if self.may_breed(&member.known, member.fruitless, state, setup.config) {
-                pool.add(&member.known, member.coverage_score);
+        let config = setup.config;
+        let mut scripts: Vec<&Known> = Vec::new();
+        let mut points = Vec::new();
+        for Member { known, coverage_score, fruitless, .. } in &state.population {
+            if self.may_breed(known, *fruitless, state, config) {
+                scripts.push(known);
+                points.push(state.objectives(known, *coverage_score, config));
             }
         }
-        if self.archive == Kept::Corpus {
-            pool.add_from_archive(count, rng);
+
+        // The archive has thousands of scripts, so only a sample competes.
+        if let (Kept::Corpus, Some(code)) = (self.archive, setup.code) {
+            // A script may be drawn many times, and its reward takes a pass over its blocks.
+            let mut rewards = FxHashMap::default();
+            for archived in state.exploration.sample(count, rng) {
+                let score = || archived.coverage_reward(&state.exploration.reach, code);
+                let reward = *rewards.entry(archived.known.id()).or_insert_with(score);
+                scripts.push(&archived.known);
+                points.push(state.objectives(&archived.known, reward, config));
+            }
         }
 
-        pool.choose(&self.nsga2, count, rng)
+        let ranked = self.nsga2.sort(&scripts, &points, scripts.len(), setup);
+        crowded_tournament(&ranked, count, rng).into_iter().map(|it| scripts[it].bred()).collect()
     }
 
     fn survivors(&self, mut contest: Contest<'_>) -> Result<Vec<Ranked>, FuzzRunError> {
         let (state, config, parents) = (&*contest.state, contest.setup.config, contest.parents);
         let (contenders, points) = (&mut *contest.contenders, &mut contest.points);
-        let relative = |(it, point): (&Contender, &Point)| {
+        let relative = |(it, point): (&Member, &Point)| {
             let parent = it.known.evaluated.bred.parents.first();
             Relative {
                 parent: parent.and_then(|id| {

@@ -3,7 +3,6 @@
 use super::{Contest, Nsga2, Scheduler, ranked};
 use crate::fuzzing::run::error::FuzzRunError;
 use crate::fuzzing::run::population::Known;
-use crate::fuzzing::run::retrace::retrace;
 use crate::fuzzing::run::setup::Setup;
 use crate::fuzzing::run::state::State;
 use crate::fuzzing::search::design::Crowded;
@@ -35,12 +34,8 @@ impl Scheduler for Niches {
         let (mut slow, others): (Vec<usize>, Vec<usize>) =
             (0..contenders.len()).partition(|&it| known(it).trace_lines.is_some());
         slow.sort_by_key(|&it| known(it).evaluated.complexity);
-        let (traced, store): (Vec<&Known>, _) =
-            (slow.iter().map(|&it| known(it)).collect(), recorder.traces());
-        let log = setup.source.log(recorder);
-        state
-            .similarities
-            .know(&traced, log, setup.pool, setup.similarity, |lost| retrace(setup, store, lost))?;
+        let traced: Vec<&Known> = slow.iter().map(|&it| known(it)).collect();
+        state.similarities.know(&traced, setup, recorder)?;
         let similarity = |one: usize, other: usize| state.similarities.of(known(one), known(other));
         // The record has Eq. 3 and the lengths, but not the traces of earlier generations.
         let lacking = |script: usize, founder: usize| {

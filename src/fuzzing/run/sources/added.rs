@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{Generation, ScriptSource, Unnumbered};
+use super::{Generation, ScriptSource, unnumbered};
 use crate::fuzzing::run::extensions::{AddedGenerator, AddedMutator};
 use msf_smt::operator::mutation::mutate_once;
 
@@ -10,7 +10,7 @@ impl ScriptSource for AddedGenerator {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let fragment = generation.setup.fragment;
         generation.draw(slots, |slot, rng| {
-            Some(Unnumbered::new(slot, self.script(fragment, rng).ok()?, &self.name))
+            Some(unnumbered(slot, self.script(fragment, rng).ok()?, &self.name))
         });
     }
 }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{Generation, ScriptSource, Unnumbered};
+use super::{Generation, ScriptSource, unnumbered};
 use crate::fuzzing::run::mutators;
 use crate::fuzzing::search::single_objective::{self, MUTATION_ROUNDS};
 use msf_smt::operator::Context;
@@ -39,10 +39,10 @@ impl<'a> Generation<'a> {
             let parent = parents.get((slot - first) as usize)?;
             let mut script = parent.script.clone();
             let operator = change(&mut script, rng)?;
-            Some(Unnumbered {
+            Some(BredScript {
                 origin: Origin::Mutation,
                 parents: vec![parent.id],
-                ..Unnumbered::new(slot, script, operator)
+                ..unnumbered(slot, script, operator)
             })
         });
     }
@@ -74,13 +74,12 @@ impl ScriptSource for Children {
                 (true, false) => Origin::CrossoverMutation,
                 (false, _) => Origin::Mutation,
             };
-            generation.add(Unnumbered {
-                slot,
+            generation.add(BredScript {
                 fingerprint: child.fingerprint,
                 origin,
                 operator: child.mutations.last().copied().unwrap_or_default().to_owned(),
                 parents: child.parents.iter().map(|&parent| parents[parent].id).collect(),
-                script: child.script,
+                ..BredScript::new(slot, child.script)
             });
         }
     }

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use parking_lot::{Mutex, MutexGuard};
 
-use super::{Generation, ScriptSource, Unnumbered};
+use super::{Generation, ScriptSource, unnumbered};
 use crate::defects::store::PROBE;
 use crate::fuzzing::run::balance::{SMALL, SourceKind};
 use crate::fuzzing::run::setup::Setup;
@@ -28,7 +28,7 @@ pub(in crate::fuzzing::run) struct Fresh;
 impl ScriptSource for Fresh {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let fresh = generation.setup.fresh;
-        generation.draw(slots, |slot, rng| Some(Unnumbered::new(slot, fresh.generate(rng), "")));
+        generation.draw(slots, |slot, rng| Some(unnumbered(slot, fresh.generate(rng), "")));
     }
 }
 
@@ -39,9 +39,8 @@ pub(in crate::fuzzing::run) struct Immigrants;
 impl ScriptSource for Immigrants {
     fn fill(&self, generation: &mut Generation<'_>, slots: Range<u32>) {
         let fresh = generation.setup.fresh;
-        generation.draw_unexplained(slots, |slot, rng| {
-            Some(Unnumbered::new(slot, fresh.generate(rng), ""))
-        });
+        generation
+            .draw_unexplained(slots, |slot, rng| Some(unnumbered(slot, fresh.generate(rng), "")));
     }
 
     fn kind(&self) -> Option<SourceKind> {
@@ -67,7 +66,7 @@ impl ScriptSource for Smallest {
         for (slot, place) in slots.clone().zip(skipped + (number as usize - 1) * slots.len()..) {
             let script = small.nth(place);
             if let Some(script) = script.filter(|it| !state.knowledge.avoided.has_pattern_in(it)) {
-                generation.add(Unnumbered::new(slot, script, SMALL));
+                generation.add(unnumbered(slot, script, SMALL));
             }
         }
     }
@@ -90,11 +89,7 @@ impl ScriptSource for Extended {
 
             let leaves = between(rng, FURTHER_LEAVES.0, FURTHER_LEAVES.1);
             extend_leaves(&mut script, leaves, &literals, rng)?;
-            setup
-                .fragment
-                .admits(&script)
-                .is_ok()
-                .then(|| Unnumbered::new(slot, script, "extended"))
+            setup.fragment.admits(&script).is_ok().then(|| unnumbered(slot, script, "extended"))
         });
     }
 
@@ -116,7 +111,7 @@ impl ScriptSource for Probes {
             // No fragment has a solver's own operators, but a search without a logic tests those
             // too.
             if fragment.logic.as_str() == LOGIC || fragment.admits(script).is_ok() {
-                generation.add(Unnumbered::new(slot, script.clone(), PROBE));
+                generation.add(unnumbered(slot, script.clone(), PROBE));
             }
         }
     }
@@ -139,9 +134,9 @@ impl ScriptSource for Seeds {
         let mut seeds = setup.seeds.iter().skip(state.next_seed + unfinished);
         for slot in slots {
             // A seed that is like an earlier one leaves its slot to the next.
-            let bred = |(file, script): &(String, Script)| Unnumbered {
+            let bred = |(file, script): &(String, Script)| BredScript {
                 origin: Origin::Seed(file.clone()),
-                ..Unnumbered::new(slot, script.clone(), SEEDS)
+                ..unnumbered(slot, script.clone(), SEEDS)
             };
             if !seeds.any(|seed| generation.add(bred(seed))) {
                 break;
@@ -165,7 +160,7 @@ impl ScriptSource for Theories {
         let first = slots.start;
         generation.draw_unexplained(first..first + turns.len() as u32, |slot, rng| {
             let (script, name) = schedule.script(turns[(slot - first) as usize], setup, rng);
-            Some(Unnumbered::new(slot, script, name))
+            Some(unnumbered(slot, script, name))
         });
     }
 

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use super::{Generation, ScriptSource, Unnumbered};
+use super::{Generation, ScriptSource, unnumbered};
 use crate::fuzzing::config::Mutators;
 use crate::fuzzing::run::balance::SourceKind;
 use crate::fuzzing::run::mutators::{self, MIXED};
@@ -82,10 +82,10 @@ impl ScriptSource for Offspring {
                 (false, _) => Origin::Mutation,
             };
             let parents = first.into_iter().chain(second).collect();
-            Some(Unnumbered {
+            Some(BredScript {
                 origin,
                 parents,
-                ..Unnumbered::new(slot, script, operator.unwrap_or_default())
+                ..unnumbered(slot, script, operator.unwrap_or_default())
             })
         });
     }

@@ -56,18 +56,18 @@ fn tournament(
     rng: &mut impl Rng,
     second_wins: impl Fn(usize, usize) -> bool,
 ) -> Vec<usize> {
-    let mut winners = Vec::with_capacity(count);
-    if size == 0 {
-        return winners;
+    // Alone in the population, a script wins without a fight.
+    if size <= 1 {
+        return vec![0; size * count];
     }
+
+    let mut winners = Vec::with_capacity(count);
     let mut order: Vec<usize> = (0..size).collect();
     while winners.len() < count {
         order.shuffle(rng);
-        // The odd one out of a pairing has nobody to fight; alone in the population, it wins.
-        let pairs = if size == 1 { order.chunks(1) } else { order.chunks(2) };
-        for pair in pairs.filter(|pair| size == 1 || pair.len() == 2) {
-            let (one, other) =
-                (pair[0].min(pair[pair.len() - 1]), pair[0].max(pair[pair.len() - 1]));
+        // The odd one out of a pairing has nobody to fight.
+        for &[first, second] in order.as_chunks::<2>().0 {
+            let (one, other) = (first.min(second), first.max(second));
             winners.push(if second_wins(one, other) { other } else { one });
         }
     }
