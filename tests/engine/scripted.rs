@@ -31,7 +31,7 @@ use msf_solvers::evaluate::evaluation::{BredScript, Observation, Timed};
 use msf_solvers::evaluate::{Evaluate, EvaluateError};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
-use msf_solvers::trace::{TraceLines, read_trace, similarity};
+use msf_solvers::trace::{TraceLines, read_trace};
 use msf_support::storage::{RunDirectory, names};
 
 /// The dialect of the scripted solver.
@@ -260,7 +260,6 @@ fn with_setup<T>(
         code: None,
         breakpoints: None,
         source,
-        similarity: &similarity,
         pool: &pool,
         interrupt: &options.interrupt,
         monitor: &Quiet,

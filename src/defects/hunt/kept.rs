@@ -11,7 +11,7 @@ use super::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::each_query::AnswerCheck;
-use crate::defects::oracle::model::{asking_for_model, is_question};
+use crate::defects::oracle::model::asking_for_model;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::defects::oracle::worth::ModelVerdict;
@@ -215,7 +215,7 @@ impl Property for KeptFinding<'_> {
     ) -> Result<Judgement, OracleError> {
         // A testimony asks for a model even of a script that asks nothing; what is reported must
         // ask by itself.
-        if !script.commands.iter().any(is_question) {
+        if script.queries().next().is_none() {
             return Ok(Judgement::Fails);
         }
         if let Some((found, provers)) = &self.by_query {

@@ -6,7 +6,7 @@ use std::fmt::Debug;
 use super::seeds::{Prepared, Seeds, Unusable};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::Truth;
-use crate::defects::oracle::model::{as_judged, is_question};
+use crate::defects::oracle::model::as_judged;
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::oracle::worth::{ModelVerdict, worth};
@@ -138,7 +138,7 @@ fn status_of(script: &Script) -> Option<String> {
         _ => None,
     });
     let (only, None) = (said.next()?, said.next()) else { return None };
-    let asks_once = script.commands.iter().filter(|command| is_question(command)).count() == 1;
+    let asks_once = script.queries().count() == 1;
     let word = only
         .split(|c: char| c.is_whitespace() || "()".contains(c))
         .rfind(|word| !word.is_empty())?;

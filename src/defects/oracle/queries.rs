@@ -14,6 +14,8 @@ use msf_solvers::solver::answer::Answer;
 pub(crate) const NO_QUERY: &str = "has no check-sat before its end or (exit), so it asks nothing";
 /// Answers of one run that a message lists.
 const MOST_LISTED: usize = 12;
+/// Stands before the number of a query. A stored finding names its query only so.
+const TO_QUERY: &str = " to query ";
 
 /// The answer to each of `count` queries in a run that printed these `lines`, and whose answer as a
 /// whole is `end`.
@@ -78,7 +80,14 @@ pub(crate) fn listed(mut answers: &[Answer]) -> String {
 
 /// ` to query 2`; nothing if the script has only one.
 pub(crate) fn to_query(query: usize, count: usize) -> String {
-    if count > 1 { format!(" to query {}", query + 1) } else { String::new() }
+    if count > 1 { format!("{TO_QUERY}{}", query + 1) } else { String::new() }
+}
+
+/// The query that a sentence names by [`to_query`]; the first if it names none.
+pub(crate) fn query_in(sentence: &str) -> usize {
+    let (_, rest) = sentence.split_once(TO_QUERY).unwrap_or_default();
+    let digits = rest.split(|it: char| !it.is_ascii_digit()).next().unwrap_or_default();
+    digits.parse().unwrap_or(1_usize).saturating_sub(1)
 }
 
 /// The positions of the settings, declarations and assertions that are in force at the command at

@@ -89,11 +89,9 @@ pub(crate) enum Novelty {
 impl CauseReport {
     /// The cause in a line of Markdown: the change in the solver, and what the example needs.
     pub(crate) fn headline(&self) -> String {
-        let has_loop = self.growth.as_ref().is_some_and(|it| it.chain.is_some());
-        match &self.diagnosis {
-            Some(diagnosis) => diagnosis.headline(&self.summary, self.sufficient || has_loop),
-            None => self.summary.clone(),
-        }
+        let Some(diagnosis) = &self.diagnosis else { return self.summary.clone() };
+        let chain = self.growth.as_ref().and_then(|it| it.chain.as_ref());
+        diagnosis.headline(&self.summary, self.sufficient, chain)
     }
 
     /// The headline for a table of several defects.

@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::defects::explain::Component;
+use crate::defects::growth::Chain;
 use crate::defects::oracle::verification::Trust;
 use msf_solvers::solver::profile::Version;
 use msf_solvers::solver::settings::{OptionChange, OptionChangeKind};
@@ -65,14 +66,14 @@ impl Diagnosis {
     }
 
     /// The change in the solver in a line of Markdown, with a `summary` of what the example needs.
-    /// A sufficient rewrite or a loop `has_place`, and says more than the component.
-    pub(crate) fn headline(&self, summary: &str, has_place: bool) -> String {
+    /// A sufficient rewrite or the chain of a loop says more than the component.
+    pub(crate) fn headline(&self, summary: &str, suffices: bool, chain: Option<&Chain>) -> String {
         let summary = match self.describe_workaround() {
             Some(workaround) => format!("{summary}; {workaround}"),
             None => summary.to_owned(),
         };
 
-        let component = if has_place { None } else { self.component.as_ref() };
+        let component = self.component.as_ref().filter(|_| !suffices && chain.is_none());
         match self.describe_cure().or_else(|| component.map(ToString::to_string)) {
             Some(change) => format!("{change} ({}): {summary}", self.range()),
             None => format!("{summary} ({})", self.range()),

@@ -164,9 +164,9 @@ impl Signature {
     /// The cause in a line of Markdown, as the row of its defect has it.
     pub(crate) fn headline(&self) -> String {
         let summary = self.key().to_string();
-        let has_loop = self.growing.as_ref().is_some_and(|it| it.chain.is_some());
+        let chain = self.growing.as_ref().and_then(|it| it.chain.as_ref());
         match &self.diagnosis {
-            Some(diagnosis) => diagnosis.headline(&summary, self.rewrites.sufficient || has_loop),
+            Some(diagnosis) => diagnosis.headline(&summary, self.rewrites.sufficient, chain),
             None => summary,
         }
     }

@@ -79,7 +79,7 @@ impl FuzzRun<'_> {
             is_generated: self.setup.is_generated,
             clues: Some(self.find_clues(known, samples)),
         };
-        Ok(self.folders.add(&mut self.store, candidate)?)
+        Ok(self.folders.add(&mut self.store, candidate, None)?)
     }
 
     fn find_clues(&self, known: &Known, samples: &str) -> Clues {

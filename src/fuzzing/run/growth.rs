@@ -194,6 +194,6 @@ impl<'a> FuzzRun<'a> {
             clues: Some(Clues::default()),
         };
         self.has_news = true;
-        Ok(self.folders.add_narrowed(&mut self.store, candidate, Form::of_template(growing))?)
+        Ok(self.folders.add(&mut self.store, candidate, Some(Form::of_template(growing)))?)
     }
 }

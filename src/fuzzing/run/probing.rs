@@ -24,7 +24,7 @@ impl<'a> FuzzRun<'a> {
 
         let is_wanted = generation > 0
             && jobs.examiner.learns
-            && examiner.compares_rewrites()
+            && examiner.setting().compares_rewrites()
             && self.state.knowledge.probes.is_empty();
         let Some(first_share) = share.filter(|_| is_wanted) else { return };
         let Some(mut prober) = self.prober.take() else { return };

@@ -31,7 +31,6 @@ use crate::migrations::{self, run_with_candidates};
 use msf_smt::generator::general::General;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::{Breakpoints, Interrupt, Limits, inherited_limits_below};
-use msf_solvers::trace;
 use msf_support::storage::{RunDirectory, names};
 use msf_support::threads::thread_pool;
 
@@ -94,7 +93,6 @@ impl Ground<'_> {
             code: self.code,
             breakpoints,
             source,
-            similarity: &trace::similarity,
             pool: &thread_pool(self.asked.jobs.get())?,
             interrupt: self.interrupt,
             monitor: self.console,

@@ -1,6 +1,7 @@
 //! Judgements over made-up testimonies.
 
 use super::*;
+use crate::defects::oracle::queries::query_in;
 use crate::defects::oracle::scripted::Scripted;
 
 fn testimony(solver: &str, answer: &Answer, verdict: ModelVerdict) -> Testimony {
@@ -105,6 +106,7 @@ fn an_incremental_script_is_judged_question_by_question() {
     wrong.answers = ["sat", "unsat", "sat"].map(str::to_owned).to_vec();
     let findings = judge(Truth::Satisfied, None, std::slice::from_ref(&wrong));
     assert!(findings[0].because.contains("unsat to query 2"), "{}", findings[0].because);
+    assert_eq!([findings[0].because.as_str(), "z3 answers unsat, but 3"].map(query_in), [1, 0]);
     let mut other = wrong.clone();
     "other".clone_into(&mut other.solver);
     "sat".clone_into(&mut other.answers[1]);
