@@ -127,7 +127,7 @@ pub(crate) struct HuntSettings {
 /// A command: one text, which is split at white space, or a list of words, which is not.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(from = "Written")]
-pub struct Words(Vec<String>);
+pub(crate) struct Words(Vec<String>);
 
 #[derive(Deserialize)]
 #[serde(untagged, expecting = "a command is a string or a list of words")]

@@ -8,7 +8,7 @@ use msf_smt::operator::crossover::cross;
 use msf_smt::operator::mutation::{MUTATORS, Mutator, mutate_once};
 use msf_smt::operator::offspring::{Variation, offspring};
 use msf_smt::operator::seed::normalise_seed;
-use msf_smt::operator::stringfuzz::{Options, Reverse, WITH_TRANSFORMERS, transformers};
+use msf_smt::operator::stringfuzz::{Options, REVERSE, WITH_TRANSFORMERS, transformers};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
@@ -171,8 +171,8 @@ proptest! {
         let mut rng = rng_for(seed, 0, 0);
         let original = generator.generate(&mut rng);
         let mut script = original.clone();
-        Reverse.mutate(&mut script, &mut rng, &context);
-        Reverse.mutate(&mut script, &mut rng, &context);
+        REVERSE.mutate(&mut script, &mut rng, &context);
+        REVERSE.mutate(&mut script, &mut rng, &context);
         prop_assert_eq!(original, script);
     }
 

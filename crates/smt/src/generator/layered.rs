@@ -99,7 +99,7 @@ impl Layered {
     }
 
     fn main_layer(&self, build: &mut Build<'_>) {
-        self.layer(build, |part, build| part.term(build), |build, term| build.add(term));
+        self.layer(build, |part, build| part.term(build), Build::add);
     }
 
     /// Makes all that stands between two main layers.
@@ -108,11 +108,11 @@ impl Layered {
     }
 
     /// Makes nodes until each that there was before is used.
-    fn layer(
+    fn layer<'b>(
         &self,
-        build: &mut Build<'_>,
+        build: &mut Build<'b>,
         make: fn(&dyn Part, &mut Build<'_>) -> Option<TermId>,
-        keep: fn(&mut Build<'_>, TermId),
+        keep: fn(&mut Build<'b>, TermId),
     ) {
         let references = build.parameters.references;
         build.nodes.begin_layer(references, |sort| self.parts.iter().any(|part| part.counts(sort)));
