@@ -346,17 +346,19 @@ impl ScreenTemplates for Bench {
     fn screen_template(
         &self,
         template: &Template,
-        counted: &BTreeSet<u32>,
+        counted: Option<&BTreeSet<u32>>,
         meter: &Meter,
         interrupt: &Interrupt,
     ) -> Result<growth::Screening, store::Error> {
-        let growth = CountedGrowth::measure(template, &self.evaluator.observe, meter, interrupt)?;
+        let count = |_| CountedGrowth::measure(template, &self.evaluator.observe, meter, interrupt);
+        let growth = counted.map_or(Ok(None), count)?;
         if growth.as_ref().is_some_and(|it| it.functions.is_empty()) {
             return Ok(growth::Screening::default());
         }
 
         let CountedGrowth { functions, lead } = growth.unwrap_or_default();
-        let patience = if functions.iter().all(|it| counted.contains(it)) {
+        let patience = if counted.is_none_or(|known| functions.iter().all(|it| known.contains(it)))
+        {
             Patience::WhileFallingBehind
         } else {
             Patience::WhileReferenceIsQuick

@@ -71,19 +71,21 @@ impl<'a> FuzzRun<'a> {
     /// Gives the jobs the next generation, and says whether there is one.
     pub(super) fn begin_templates(&mut self, jobs: &Jobs<'_, 'a>) -> bool {
         let Some(solvers) = jobs.examiner.templates else { return false };
-        let counted = Arc::new(self.templates.population.counted_functions());
+        let counted = self.templates.population.counted_functions();
+        let counted = self.templates.are_counts_due().then(|| Arc::new(counted));
 
         for (slot, (template, family)) in
             self.templates.breed(&self.setup, &self.state).into_iter().enumerate()
         {
             let halt = jobs.search_halt.clone();
-            let counted = Arc::clone(&counted);
+            let counted = counted.clone();
             self.screened.push(None);
 
             jobs.submit(Priority::Ordinary, Doing::Searching, move || {
                 let meter = Meter::default();
-                let screening =
-                    isolated(|| solvers.screen_template(&template, &counted, &meter, &halt));
+                let screening = isolated(|| {
+                    solvers.screen_template(&template, counted.as_deref(), &meter, &halt)
+                });
                 let screening = screening.unwrap_or_else(|message| {
                     tracing::error!(message, "this program failed on a template");
                     Ok(Screening::default())
@@ -116,8 +118,11 @@ impl<'a> FuzzRun<'a> {
         {
             self.templates.solver_seconds += seconds;
             self.templates.source_of(family).solver_seconds += seconds;
+
+            // An incident is named after its template, so that counts even if it was interrupted.
+            self.templates.tried += u64::from(screening.is_ok() || incident.is_some());
             if let Some(incident) = incident {
-                let id = self.number_template().saturating_add(1);
+                let id = self.number_template();
                 self.store.add_incident(incident, (id, 0), self.setup.is_generated);
             }
 
@@ -126,7 +131,6 @@ impl<'a> FuzzRun<'a> {
                 screening => screening?,
             };
 
-            self.templates.tried += 1;
             self.template_failures.push(failure);
             let function = slow.map(|it| self.note_slow(it, family)).transpose()?;
             offspring.push(Member { template, family, difference, function, counted });
@@ -158,7 +162,9 @@ impl<'a> FuzzRun<'a> {
 
         self.templates.slow += 1;
         let families = self.templates.population.count(&function, family);
-        self.templates.source_of(family).functions += u32::from(families == Some(1));
+        if families == Some(1) {
+            self.templates.source_of(family).add_function();
+        }
 
         if families.is_some_and(usize::is_power_of_two) {
             self.save_template(slow)?;

@@ -69,11 +69,12 @@ pub(crate) enum Pace {
 
 /// Runs the solvers on templates.
 pub(crate) trait ScreenTemplates: Sync {
-    /// `counted` are the functions whose counts have grown on earlier templates.
+    /// `counted` are the functions whose counts have grown on earlier templates. Without them
+    /// nothing is counted.
     fn screen_template(
         &self,
         template: &Template,
-        counted: &BTreeSet<u32>,
+        counted: Option<&BTreeSet<u32>>,
         meter: &Meter,
         interrupt: &Interrupt,
     ) -> Result<Screening, store::Error>;

@@ -26,6 +26,9 @@ const CROSSOVER: f64 = 0.3;
 const KNOWN_SCRIPT: f64 = 0.2;
 /// How likely a script keeps only one of its assertions. Others make it harder for both solvers.
 const ONE_ASSERTION: f64 = 0.5;
+/// Fresh templates have dried up after so many CPU seconds without a new function. At first they
+/// show one every 15 to 30 s.
+const DRY_SECONDS: f64 = 300.0;
 /// A script with more tokens becomes no template.
 const MOST_TOKENS: u64 = 150;
 
@@ -48,7 +51,17 @@ pub(crate) struct Templates {
 pub(super) struct Yield {
     pub(super) solver_seconds: f64,
     /// The functions in which its templates were the first to be slow.
-    pub(super) functions: u32,
+    functions: u32,
+    /// Its seconds when it showed the last of those.
+    #[serde(default)]
+    seconds_at_last_function: f64,
+}
+
+impl Yield {
+    pub(super) fn add_function(&mut self) {
+        self.functions += 1;
+        self.seconds_at_last_function = self.solver_seconds;
+    }
 }
 
 impl Templates {
@@ -59,6 +72,12 @@ impl Templates {
         } else {
             &mut self.offspring
         }
+    }
+
+    /// Whether the lines of an instrumented target are counted. Counts lead further than times, but
+    /// they cost more than they save while fresh templates still show new functions.
+    pub(super) fn are_counts_due(&self) -> bool {
+        self.fresh.solver_seconds - self.fresh.seconds_at_last_function >= DRY_SECONDS
     }
 
     /// An offspring is often slow as its parent is, and then costs many fresh templates.
@@ -141,7 +160,19 @@ mod tests {
         templates.source_of(number_family(1, 15)).solver_seconds += 15.0;
         assert!(!templates.are_offspring_due());
 
-        templates.source_of(number_family(0, 3)).functions += 1;
+        templates.source_of(number_family(0, 3)).add_function();
         assert!(templates.are_offspring_due());
+    }
+
+    #[test]
+    fn lines_are_counted_only_while_fresh_templates_show_nothing_new() {
+        let mut templates = Templates::default();
+        assert!(!templates.are_counts_due());
+
+        templates.fresh.solver_seconds = DRY_SECONDS;
+        assert!(templates.are_counts_due());
+
+        templates.fresh.add_function();
+        assert!(!templates.are_counts_due());
     }
 }
