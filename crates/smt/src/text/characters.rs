@@ -18,7 +18,7 @@ enum Region {
     Comment,
     /// A string literal of SMT-LIB.
     Literal,
-    /// A quoted symbol of SMT-LIB, or a string of TOML.
+    /// A quoted symbol of SMT-LIB, the text of an attribute, or a string of TOML.
     Quoted,
 }
 
@@ -143,7 +143,7 @@ fn split_smtlib(text: &str) -> Regions {
     // that fixes the table of operators, to which a theory file is still to be added.
     let depends_on_dialect = regions
         .iter()
-        .any(|(bytes, region)| *region == Region::Literal && text[bytes.clone()].contains("\\\""));
+        .any(|(bytes, region)| *region != Region::Comment && text[bytes.clone()].contains("\\\""));
     if depends_on_dialect && detect(text) == Dialect::SmtLib20 {
         return split_tokens(text, true);
     }
@@ -153,6 +153,7 @@ fn split_smtlib(text: &str) -> Regions {
 fn split_tokens(text: &str, backslash_quotes: bool) -> Regions {
     let mut lexer = Lexer::new(text, backslash_quotes);
     let mut regions = Vec::new();
+    let mut is_attribute = false;
     loop {
         let mut line_start = lexer.position();
         let token = lexer.next_token();
@@ -166,12 +167,17 @@ fn split_tokens(text: &str, backslash_quotes: bool) -> Regions {
             line_start += line.len();
         }
 
-        match token.map(|it| it.kind) {
-            Ok(TokenKind::End) => return regions,
-            Ok(TokenKind::String) => regions.push((start..lexer.position(), Region::Literal)),
-            Ok(TokenKind::QuotedSymbol) => regions.push((start..lexer.position(), Region::Quoted)),
+        let kind = token.map(|it| it.kind).ok();
+        let bytes = start..lexer.position();
+        match kind {
+            Some(TokenKind::End) => return regions,
+            Some(TokenKind::String) if !is_attribute => regions.push((bytes, Region::Literal)),
+            Some(TokenKind::String | TokenKind::QuotedSymbol) => {
+                regions.push((bytes, Region::Quoted));
+            }
             _ => {}
         }
+        is_attribute = kind == Some(TokenKind::Keyword);
     }
 }
 

@@ -131,6 +131,9 @@ impl Parser<'_> {
         indices: &[u32],
         arguments: Vec<SortPattern>,
     ) -> Parsed<SortPattern> {
+        // Z3 has this second name for arrays.
+        let name = if name.as_str() == "=>" { Symbol::new("Array") } else { name };
+
         if indices.is_empty() {
             let arity = match self.scope.sort(name) {
                 None => None,
