@@ -8,7 +8,9 @@ use serde::Serialize;
 
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::{Profiles, SolverSpec};
-use msf_solvers::solver::provision::{Cache, ProvisionError, find, known_profiles, probe};
+use msf_solvers::solver::provision::{
+    Cache, ProvisionError, find, find_any, installed_releases, known_profiles, probe,
+};
 use msf_support::failure::SolverUnusable;
 
 /// One solver in the list.
@@ -23,6 +25,8 @@ struct Row {
     instrumented: bool,
     summary: String,
     rejects: BTreeMap<String, Vec<String>>,
+    /// All its versions that are set up, the newest first.
+    installed: Vec<String>,
 }
 
 /// The solvers that are asked about, or all that are known.
@@ -44,10 +48,11 @@ impl SolverList {
         let cache = Cache::locate()?;
         let profiles = known_profiles(profiles, &cache)?;
         let specs = if wanted.is_empty() {
-            profiles
-                .iter()
-                .map(|profile| profile.name.parse())
-                .collect::<Result<Vec<SolverSpec>, _>>()?
+            let usual = profiles.iter().map(|profile| profile.name.parse());
+            let usual = usual.collect::<Result<Vec<SolverSpec>, _>>()?;
+            // A solver that is only set up in another version is listed in that one.
+            let choose = |spec| find_any(&spec, &profiles, &cache).map_or(spec, |it| it.spec);
+            usual.into_iter().map(choose).collect()
         } else {
             wanted.to_vec()
         };
@@ -72,10 +77,15 @@ impl SolverList {
             "{:<12} {:<10} {:<14} {:<11} summary",
             "name", "version", "health", "dialect"
         )?;
-        for Row { name, version, health, path, dialect, summary, rejects, .. } in &self.rows {
+        for Row { name, version, health, path, dialect, summary, rejects, installed, .. } in
+            &self.rows
+        {
             writeln!(output, "{name:<12} {version:<10} {health:<14} {dialect:<11} {summary}")?;
             if let Some(path) = path {
                 writeln!(output, "  {}", path.display())?;
+            }
+            if installed.len() > 1 && !self.is_named {
+                writeln!(output, "  installed: {}", installed.join(" "))?;
             }
             for (family, operators) in rejects {
                 writeln!(output, "  rejects {family}: {}", operators.join(" "))?;
@@ -136,7 +146,9 @@ fn row(
         let (profile, version) = profiles.get(spec)?;
         (profile.name.clone(), profile, found.map_or(version, |solver| solver.version))
     };
+    let installed = installed_releases(&name, profiles, cache).into_iter();
     Ok(Row {
+        installed: installed.map(|it| it.version.to_string()).collect(),
         name,
         version: version.to_string(),
         health,
