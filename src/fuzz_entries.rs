@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::commands::job::status::Standing;
-use crate::defects::explain::{quantifier_instances, read_callgrind, sampled_frames};
+use crate::commands::job::status::page_of;
+use crate::defects::explain::{read_callgrind, read_triggers, sampled_frames};
 use crate::defects::oracle::model::Model;
 use crate::defects::oracle::optima::read_optima;
 use crate::defects::oracle::refusal::name_command;
@@ -29,7 +29,7 @@ use msf_solvers::solver::statistics::statistics;
 /// Reads statistics, instantiations, stacks, counts, optima and a refusal from what a run printed.
 pub fn check_solver_output(output: &str, message: &str) {
     assert!(statistics(output).len() <= output.len());
-    assert!(quantifier_instances(output).len() <= output.lines().count());
+    assert!(read_triggers(output).len() <= output.lines().count());
     assert!(sampled_frames(output).count() <= output.lines().count());
     assert!(read_callgrind(output).functions.len() <= 2 * output.lines().count());
 
@@ -94,7 +94,7 @@ pub fn check_results(run: &Path) {
 
 /// Reads a folder as `status` does.
 pub fn check_status(folder: &Path) {
-    drop(Standing::read(folder));
+    drop(page_of(&[folder.to_owned()], false));
 }
 
 /// Reads a run as `report` does.

@@ -4,6 +4,7 @@
 mod judged;
 pub(crate) mod releases;
 mod row;
+mod scores;
 mod table;
 
 use std::time::Duration;
@@ -24,8 +25,10 @@ use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::{is_starved, ran_out};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::profile::SolverSpec;
 use msf_support::isolate::isolated;
 use row::Run;
+pub(crate) use scores::Score;
 
 /// What makes a solver bad on a script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -155,6 +158,9 @@ pub(crate) struct Row {
     /// A run for each solver, in their order. Of several queries they show the one where solvers
     /// differ most, and their details name it.
     pub cells: Vec<Cell>,
+    /// Whether each solver decides every query that any decides, and contradicts none.
+    #[serde(default)]
+    pub solved: Vec<bool>,
     /// The first solver, in their order, on which it is bad.
     pub first_bad: Option<String>,
     /// The first solver after that on which it is good again.
@@ -317,6 +323,11 @@ pub(crate) fn family(solver: &str) -> &str {
         .split(' ')
         .next()
         .unwrap_or_default()
+}
+
+/// The options in a solver's label. Only solvers with the same ones are releases of each other.
+fn list_options(solver: &str) -> Vec<String> {
+    SolverSpec::parse(solver).map_or_default(|spec| spec.arguments().cloned().collect())
 }
 
 #[cfg(test)]

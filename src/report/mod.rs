@@ -22,7 +22,7 @@ pub(crate) use error::ReportError;
 
 use crate::defects::compare::Compared;
 use crate::defects::decisions::Decisions;
-use crate::defects::matrix::Matrix;
+use crate::defects::matrix::{Matrix, Measure};
 use crate::defects::reports::growth::GrowthReport;
 use crate::experiments::tables::Choice;
 use figure::Figure;
@@ -117,11 +117,14 @@ pub(crate) fn write(
     })
 }
 
-/// Writes the heat map of a matrix in `out`, which is made if it does not exist, and how many
-/// defects each solver has: `matrix` and `releases`, each as `.svg`, `.png`, `.pdf` and `.csv`.
+/// Writes the heat map of a matrix in `out`, which is made if it does not exist, how many
+/// defects each solver has, and their times: `matrix`, `releases` and `cdf`, each as `.svg`, `.png`, `.pdf` and `.csv`.
 pub(crate) fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportError> {
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
     write_figure(&plots::heat_map::heat_map(matrix), out, Size::default())?;
+    if matrix.measure == Measure::Time {
+        write_figure(&plots::compared::distribution(matrix), out, Size::default())?;
+    }
     write_figure(&plots::releases::figure(matrix), out, Size::default())
 }
 

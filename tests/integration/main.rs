@@ -82,5 +82,6 @@ mod users_solvers;
 mod users_triage;
 mod variants;
 mod verbs_alike;
+mod verifiers;
 mod widening;
 mod written_real;

@@ -165,6 +165,7 @@ pub(crate) fn run(
         helpers: &helpers,
         pool: &pool,
         console: &console,
+        compares_rates: true,
     };
     let why_stopped = || if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
 

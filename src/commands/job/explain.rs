@@ -12,9 +12,7 @@ use super::place::check_folder_of_page;
 use super::users_script::Reader;
 use crate::defects::explain::explainer::{Explainer, Observed};
 use crate::defects::explain::variants::{self, Variant};
-use crate::defects::explain::{
-    Contrast, FLAME_GRAPH, Instantiations, Location, Sampler, WhereTime,
-};
+use crate::defects::explain::{Advice, Contrast, FLAME_GRAPH, Location, Query, Sampler, WhereTime};
 use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::InstalledProver;
@@ -24,6 +22,7 @@ use crate::defects::reports::growth::GrowthReport;
 use crate::defects::reports::markdown;
 use crate::defects::reports::names::with_short_names;
 use crate::report;
+use msf_smt::text::log::find_origin;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
@@ -134,28 +133,26 @@ pub(crate) struct Explained {
     variants: Vec<Variant>,
     /// The CPU seconds of each variant's run.
     limit_seconds: f64,
-    quantifiers: Option<Instantiations>,
+    advice: Advice,
     /// Of a script that is slow by its size.
     template: Option<GrowthReport>,
 }
 
 impl Explained {
     pub(crate) fn markdown(&self, has_graph: bool) -> String {
-        let further = [
-            self.against.as_ref().map(Contrast::markdown),
-            self.quantifiers.as_ref().map(Instantiations::markdown),
-            Some(
-                markdown::variants(self.variants.iter(), self.limit_seconds)
-                    .trim_start()
-                    .to_owned(),
-            ),
-        ];
         let [target, reference] = &self.solvers;
         let law = self.template.as_ref().map(|it| it.markdown(target, reference));
         let growth = format!("## How it grows\n\n{}", law.as_deref().unwrap_or(NO_TEMPLATE));
 
         let mut sections = vec![self.location.markdown(has_graph)];
-        sections.extend(further.into_iter().flatten());
+        sections.extend(self.against.as_ref().map(Contrast::markdown));
+
+        // A user can change an axiom or a query, but no function of the solver.
+        let place = if self.advice.describe().is_some() { 0 } else { sections.len() };
+        sections.splice(place..place, self.advice.list_sections());
+
+        let variants = markdown::variants(self.variants.iter(), self.limit_seconds);
+        sections.push(variants.trim_start().to_owned());
         sections.push(where_time_goes(&self.where_time_goes));
 
         // A law and its chain say more than the samples of one size.
@@ -185,7 +182,8 @@ impl Explained {
             "stuck": self.location.json(),
             "against": self.against,
             "variants": self.variants,
-            "quantifiers": self.quantifiers,
+            "quantifiers": self.advice.quantifiers,
+            "queries": self.advice.queries,
             "template": self.template,
         });
         Ok(serde_json::to_string_pretty(&json)? + "\n")
@@ -216,7 +214,8 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let spec = args.seeded_target();
     let reader = Reader::new(std::slice::from_ref(&spec), args.profiles.as_deref(), interrupt)
         .with_judge(judge);
-    let script = reader.slow_part(&args.file, &read(&args.file)?, args.limit)?;
+    let text = read(&args.file)?;
+    let script = reader.slow_part(&args.file, &text, args.limit)?;
     let relative =
         args.against.as_deref().map(|file| reader.whole(file, &read(file)?)).transpose()?;
     let relative = relative.map(|script| with_only(&script, &[]).into_owned());
@@ -257,11 +256,21 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
     let contrast =
         |fast| Contrast::of([&script, fast], &location, (&target, &sampler), limit, interrupt);
     let against = relative.as_ref().map(contrast).transpose()?;
-    let quantifiers =
-        Instantiations::of(&script, relative.as_ref(), &target, fit(args.limit), interrupt)?;
 
-    // A twin is quick if it saves half of the time.
+    // A changed script is quick if it saves half of the time.
     let twins_limit = limit.min(Duration::from_secs_f64(run.cpu_seconds / 2.0)).max(limit / 10);
+    let query = Query {
+        script: &script,
+        text: &text,
+        start: find_origin(&args.file).1,
+        target: &prover,
+        limit: fit(args.limit),
+        quick_limit: twins_limit,
+        meter: &meter,
+        judge,
+    };
+    let advice = Advice::of(&query, relative.as_ref())?;
+
     let pool = msf_support::threads::thread_pool(args.jobs.get())?;
     let variants = variants::run(&script, &prover, twins_limit, &pool, judge)?;
 
@@ -279,7 +288,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         against,
         variants,
         limit_seconds: twins_limit.as_secs_f64(),
-        quantifiers,
+        advice,
         template,
     };
 

@@ -62,8 +62,8 @@ pub(crate) struct MatrixRequest {
     )]
     pub jobs: NonZeroUsize,
     /// Write the table to this new folder, with its heat map (matrix.md, .json, .csv, .svg, .png,
-    /// .pdf), the number of defects of each solver (releases.csv, .svg, .png, .pdf), and each run as
-    /// it ends (runs.csv; with --answers, script by script)
+    /// .pdf), the number of defects of each solver (releases.csv, .svg, .png, .pdf), their scores and
+    /// times (cdf.csv, .svg, .png, .pdf), and each run as it ends (runs.csv; with --answers, script by script)
     #[arg(long, short, value_name = "DIR", help_heading = "Output")]
     pub out: Option<PathBuf>,
     /// The random seed of each solver [default: its own]

@@ -1,8 +1,8 @@
 //! A reduction: a small script that keeps what is wrong with a large one, and what is known of it
 //! then.
 
+mod conditions;
 mod goal;
-mod good;
 mod input;
 mod opposed;
 mod request;
@@ -32,7 +32,7 @@ use crate::defects::known::{Modulo, Pattern};
 use crate::defects::oracle::judge::RunLog;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::reduce::property::{
-    CRASH_PATIENCE, ExitCode, Keeps, KeptAnswer, Meter, Property, RunLimit, refusal,
+    CRASH_PATIENCE, ExitCode, Keeping, Keeps, KeptAnswer, Meter, Property, RunLimit, refusal,
 };
 use crate::defects::reduce::search::Tally;
 use crate::defects::reduce::size::Size;
@@ -319,8 +319,9 @@ impl Workshop<'_> {
     ) -> anyhow::Result<Option<Reduction>> {
         let args = self.args;
         let good = self.args.good.as_ref().map(|spec| self.find(spec)).transpose()?;
-        let good = good.as_ref().map(|good| self.still_good(property, good)).transpose()?;
-        let property = good.as_ref().map_or(property, |good| good as &dyn Property);
+        let good = good.as_ref().map(|good| self.keep_good(good)).transpose()?;
+        let property = &Keeping::new(property, good.as_slice());
+
         let bytes = AtomicUsize::new(self.text.len());
         let show = || {
             let spent = self.meter.spent();

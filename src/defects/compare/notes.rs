@@ -6,7 +6,10 @@ use crate::defects::oracle::omissions::Adaptation;
 use crate::defects::oracle::optima::list_optimising;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::role::Role;
-use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::script::{Command, Script};
+
+/// The share of its resource limit from which a query is near it.
+const NEAR: f64 = 0.8;
 
 pub(super) fn add(outcome: &mut Outcome, query: &Script, solvers: Pair<&dyn Prover>) {
     let Some(runs) = &outcome.runs else { return };
@@ -15,6 +18,7 @@ pub(super) fn add(outcome: &mut Outcome, query: &Script, solvers: Pair<&dyn Prov
     for role in Role::BOTH {
         let solver = solvers.get(role).name();
         outcome.notes.extend(adaptations.get(role).describe(solver));
+        outcome.notes.extend(describe_rlimit(query, solver, runs.get(role)));
 
         if let Some(error) = find_refusal(runs, role) {
             outcome.notes.push(format!(
@@ -39,6 +43,34 @@ pub(super) fn add(outcome: &mut Outcome, query: &Script, solvers: Pair<&dyn Prov
         outcome.detail = format!("{target} {refused}; without that: {}", outcome.verdict);
         outcome.verdict = Verdict::Refused;
     }
+}
+
+/// Says if a `check-sat` has used up the resource limit that the query or the solver's options set,
+/// or is so near it that a small change may.
+fn describe_rlimit(query: &Script, solver: &str, run: &Run) -> Option<String> {
+    let mut limit: Option<u64> =
+        solver.split(' ').find_map(|it| it.strip_prefix("rlimit=")?.parse().ok());
+    let mut limits = Vec::new();
+    for command in &query.commands {
+        match command {
+            Command::Other(text) if command.option_name() == Some("rlimit") => {
+                limit = text.as_str().trim_matches(|it: char| !it.is_ascii_digit()).parse().ok();
+            }
+            _ if command.is_query() => limits.push(limit.filter(|&it| it > 0)),
+            _ => {}
+        }
+    }
+
+    let each = run.units.iter().zip(limits).enumerate();
+    let shares: Vec<(usize, f64)> = each
+        .filter_map(|(number, (&units, limit))| Some((number, units as f64 / limit? as f64)))
+        .collect();
+    if shares.iter().any(|&(number, share)| share >= 1.0 && !run.decides(number)) {
+        return Some(format!("{solver} uses up its :rlimit"));
+    }
+
+    let is_near = shares.iter().any(|&(_, share)| share >= NEAR);
+    is_near.then(|| format!("{solver} needs over {:.0} % of its :rlimit", 100.0 * NEAR))
 }
 
 /// The error of a solver at a command beside the queries. Without a `sat` there is no model, so it

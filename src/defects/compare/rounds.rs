@@ -8,9 +8,9 @@ use super::notes;
 use super::run::{Fault, Run};
 use super::verdict::{Outcome, Pair, Verdict};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::all_commands::run_whole;
+use crate::defects::oracle::all_commands::{run_whole, with_only};
 use crate::defects::oracle::forms::Form;
-use crate::defects::oracle::judge::thresholds::clearly_within;
+use crate::defects::oracle::judge::thresholds::{clearly_within, slower_than};
 use crate::defects::oracle::judge::{self, Difference, Judge, Strength};
 use crate::defects::oracle::model::has_option_of_meaning;
 use crate::defects::oracle::optima::Optimum;
@@ -64,6 +64,8 @@ pub(crate) struct Comparer<'a> {
     /// CPU time of the last round.
     pub(crate) limit: Duration,
     pub(crate) judge: Judge<'a>,
+    /// Whether a difference that only some forms show is decided by the rates of more.
+    pub(crate) compares_rates: bool,
 }
 
 /// How the runs of a query as it is differ.
@@ -149,11 +151,11 @@ impl Comparer<'_> {
         claim: &Claim,
         runs: &Pair<Run>,
     ) -> Result<(Verdict, String)> {
-        let Comparer { solvers: Pair { target, reference }, limit, judge } = *self;
-        let (better, worse, worse_run) = if claim.verdict.is_loss() {
-            (reference, target, &runs.target)
+        let Comparer { solvers: Pair { target, reference }, limit, judge, .. } = *self;
+        let [(better, better_run), (worse, worse_run)] = if claim.verdict.is_loss() {
+            [(reference, &runs.reference), (target, &runs.target)]
         } else {
-            (target, reference, &runs.reference)
+            [(target, &runs.target), (reference, &runs.reference)]
         };
 
         // The time of later queries says nothing about this one.
@@ -172,6 +174,17 @@ impl Comparer<'_> {
         if let Some(trial) = trials.iter().find(|it| it.objects()) {
             let solver = if trial.worse.is_some() { worse } else { better };
             let run = Run::from(trial.last_run());
+
+            // Near the limit, noise would decide the rates.
+            let is_clear =
+                better_run.seconds() <= better_limit.as_secs_f64() && !run.says_nothing();
+            if self.compares_rates
+                && is_clear
+                && let Some(result) = self.compare_rates(difference, claim, better_run)?
+            {
+                return Ok(result);
+            }
+
             let verdict = if run.says_nothing() { Verdict::Unsettled } else { Verdict::Unstable };
             return Ok((verdict, format!("with {}, {}: {run}", trial.form, solver.name())));
         }
@@ -183,6 +196,25 @@ impl Comparer<'_> {
             None => String::new(),
         };
         Ok((claim.verdict, detail))
+    }
+
+    /// The verdict by each solver's rate of success; `None` if all forms only repeat a run.
+    fn compare_rates(
+        &self,
+        difference: Difference<'_>,
+        claim: &Claim,
+        better: &Run,
+    ) -> Result<Option<(Verdict, String)>> {
+        let script = &with_only(difference.script, &[]);
+        let limit = match claim.missing {
+            Some(_) => self.limit,
+            None => slower_than(better.seconds()).min(self.limit),
+        };
+        let difference = Difference { script, limit, ..difference };
+        let counts = self.judge.test_for_luck(&difference, Strength::Rates)?.counts;
+
+        let verdict = if counts.significant { claim.verdict } else { Verdict::Unstable };
+        Ok((counts.forms > 0).then(|| (verdict, counts.describe_rates(difference.worse.name()))))
     }
 
     /// An outcome that names the solvers with this fault, and their messages.

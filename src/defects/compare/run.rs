@@ -8,6 +8,7 @@ use crate::defects::matrix::{Cell, Verdict};
 use crate::defects::oracle::judge::{self, thresholds::slower_than};
 use crate::defects::oracle::optima::{Optimum, list_other_optima};
 use msf_solvers::solver::answer::Answer;
+use msf_support::number::grouped;
 
 /// The fields are the keys of the `runs` of each query in `compare.json`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -18,6 +19,9 @@ pub(crate) struct Run {
     answers: Vec<Decision>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) optima: Vec<Optimum>,
+    /// Z3's resource units for each query that has ended.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) units: Vec<u64>,
     /// The queries after the one in which time or memory ran out.
     #[serde(skip)]
     pub(super) unreached: usize,
@@ -45,7 +49,14 @@ impl From<&judge::Run> for Run {
             Answer::Unsat => Decision::Unsat,
             _ => Decision::Open,
         };
+        let before = [0].iter().chain(&measured.units);
         let mut run = Run {
+            units: measured
+                .units
+                .iter()
+                .zip(before)
+                .map(|(it, before)| it.saturating_sub(*before))
+                .collect(),
             cell: Cell::of(&measured.timed, measured.limit),
             answers: measured.answers().into_iter().map(decide).collect(),
             optima: measured.optima.clone(),
@@ -73,6 +84,11 @@ impl From<&judge::Run> for Run {
 impl Run {
     pub(crate) fn seconds(&self) -> f64 {
         self.cell.seconds
+    }
+
+    /// `None` unless the solver counts them, and has come to the end.
+    pub(crate) fn sum_units(&self) -> Option<u64> {
+        (self.has_ended() && !self.units.is_empty()).then(|| self.units.iter().sum())
     }
 
     /// Whether the solver came to the end of the script, with or without answers.
@@ -174,9 +190,11 @@ impl fmt::Display for Run {
             count if count > 1 && self.cell.verdict != Verdict::Unclear => {
                 let decided = (0..count).filter(|&query| self.decides(query)).count();
                 let end = if self.has_ended() { String::new() } else { format!(", {result}") };
-                write!(f, "{decided} of {count} answers{end} {seconds:.2} s")
+                write!(f, "{decided} of {count} answers{end} {seconds:.2} s")?;
             }
-            _ => write!(f, "{result} {seconds:.2} s"),
+            _ => write!(f, "{result} {seconds:.2} s")?,
         }
+        self.sum_units()
+            .map_or(Ok(()), |units| write!(f, ", {} units", grouped(&units.to_string())))
     }
 }

@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::check::Check;
 use super::run::Run;
 use super::verdict::{Outcome, Pair, Verdict};
-use crate::defects::matrix::LeftOut;
+use crate::defects::matrix::{LeftOut, Score};
 use crate::defects::oracle::role::Role;
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
@@ -20,6 +20,7 @@ use msf_support::text::add_clause;
 pub(crate) struct Compared {
     /// The version of this program.
     program: &'static str,
+    /// They cover the settled queries that both solvers accept.
     #[serde(flatten)]
     pub(crate) scores: Pair<Score>,
     pub(crate) limit_seconds: f64,
@@ -61,15 +62,6 @@ pub(crate) struct Cure {
     pub(crate) run: Run,
 }
 
-/// How a solver does on the settled queries that both solvers accept.
-#[derive(Clone, Debug, Serialize)]
-pub(crate) struct Score {
-    pub(crate) solver: String,
-    pub(crate) solved: usize,
-    /// The sum of the times, with twice the limit for each unsolved query.
-    pub(crate) par2_seconds: f64,
-}
-
 /// A wrong answer or crash that the hunt has examined.
 #[derive(Debug, Serialize)]
 pub(crate) struct Finding {
@@ -86,6 +78,8 @@ pub(crate) struct Change {
     pub(crate) cause: String,
     /// The function in which the target is stuck.
     pub(crate) function: Option<String>,
+    /// Sentences of Markdown on the quantifiers and `check-sat`s of the first query.
+    pub(crate) advice: Option<String>,
     pub(crate) queries: Vec<String>,
     /// The reduced script.
     pub(crate) example: String,
@@ -161,12 +155,9 @@ impl Row {
 
 fn score(solvers: Pair<&str>, queries: &[Row], limit_seconds: f64) -> Pair<Score> {
     let times: Vec<_> = queries.iter().filter_map(Row::solving_seconds).collect();
-    let of = |role| Score {
-        solver: (*solvers.get(role)).to_owned(),
-        solved: times.iter().filter(|it| it.get(role).is_some()).count(),
-        par2_seconds: times
-            .iter()
-            .fold(0.0, |sum, it| sum + it.get(role).unwrap_or(2.0 * limit_seconds)),
+    let of = |role| {
+        let own: Vec<Option<f64>> = times.iter().map(|it| *it.get(role)).collect();
+        Score::of(solvers.get(role), &own, limit_seconds)
     };
     Pair { target: of(Role::Target), reference: of(Role::Reference) }
 }

@@ -22,7 +22,8 @@ const KILLED: Scripted = Scripted::new("killed", |_| Answer::Killed);
 fn judge_in(log: Option<&RunLog>, text: &str, solvers: Pair<&dyn Prover>) -> Outcome {
     let script = Script::read(text);
     let interrupt = Interrupt::new();
-    let comparer = Comparer { solvers, limit: LIMIT, judge: Judge::new(&interrupt).with_log(log) };
+    let judge = Judge::new(&interrupt).with_log(log);
+    let comparer = Comparer { solvers, limit: LIMIT, judge, compares_rates: true };
 
     let mut outcome = Outcome::default();
     for round in Round::list_up_to(LIMIT) {
@@ -79,7 +80,10 @@ fn a_difference_that_another_name_removes_or_that_is_near_the_limit_is_unstable(
     let by_name = |text: &str| if text.contains("first") { Answer::Timeout } else { Answer::Sat };
     let outcome = judge(Scripted::new("new", by_name).ignoring_seeds(), SAT);
     assert_eq!(outcome.verdict, Verdict::Unstable);
-    assert_eq!(outcome.detail, "with renaming 2, new: sat 0.10 s");
+    assert_eq!(
+        outcome.detail,
+        "of 2 renamings and orders, new succeeds on 2 and sat on 2 within 5 s (p = 1.000)"
+    );
 
     assert_eq!(judge(HANGS, SAT.taking(4.0)).verdict, Verdict::Unstable);
 }

@@ -288,7 +288,7 @@ impl Compared {
             .right("queries", |(_, rows)| rows.len())
             .left("first", |(_, rows)| code(&cell(&rows[0].name)))
             .left("note", |(note, _)| as_message_cell(note, reader));
-        write!(out, "\n## Left out or changed\n\n{table}")?;
+        write!(out, "\n## Notes\n\n{table}")?;
         write_rest(out, notes.len(), most)
     }
 
@@ -329,7 +329,14 @@ fn write_changes(out: &mut String, changes: &[Change], reader: Reader) -> fmt::R
             let example = if reader == Reader::User { &it.example } else { &it.public_example };
             as_code_cell(&assertions_in_brief(example), MOST_OF_EXAMPLE)
         });
-    write!(out, "\n## {}\n\n{table}", counted(changes.len(), "cause"))?;
+    writeln!(out, "\n## {}\n", counted(changes.len(), "cause"))?;
+
+    // The advice has the user's words.
+    let for_user = changes.iter().take(most).filter(|_| reader == Reader::User);
+    for advice in for_user.flat_map(|it| &it.advice) {
+        writeln!(out, "{advice}\n")?;
+    }
+    write!(out, "{table}")?;
     write_rest(out, changes.len(), most)
 }
 

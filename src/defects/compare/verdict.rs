@@ -106,7 +106,7 @@ pub(crate) struct Outcome {
     pub(crate) runs: Option<Pair<Run>>,
     /// Of an answer that only one solver gives.
     pub(crate) check: Option<Check>,
-    /// What was left out or changed, or was not compared.
+    /// What was left out or changed, was not compared, or has met its own resource limit.
     pub(crate) notes: Vec<String>,
     /// Whether the target runs only without a part of the query that its other version takes.
     #[serde(skip)]

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::advice::Advice;
 use super::counters::{self, Counter, Counters};
 use super::sampler::Sampler;
 use super::stacks::Stacks;
@@ -22,7 +23,7 @@ pub(crate) const FLAME_GRAPH: &str = "flamegraph.svg";
 /// The innermost functions of the hot path that a report lists.
 const MOST_LISTED: usize = 10;
 /// With fewer samples the solver has hardly started, and loops nowhere.
-const LEAST_SAMPLES: u64 = 40;
+pub(super) const LEAST_SAMPLES: u64 = 40;
 /// Two shares of a few hundred samples differ by less than this by chance.
 const LEAST_LEAD: f64 = 0.1;
 
@@ -45,6 +46,9 @@ pub(crate) struct Location {
     /// The function whose cost grows with the script's size. It stands for the looping one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) growing: Option<String>,
+    /// Of the user's script that this one was reduced from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) advice: Option<Advice>,
 }
 
 impl Location {
@@ -87,6 +91,7 @@ impl Location {
             ignored_limit: None,
             rewrites: Vec::new(),
             growing: None,
+            advice: None,
         }
     }
 
@@ -266,6 +271,7 @@ mod tests {
             ignored_limit: None,
             rewrites: Vec::new(),
             growing: None,
+            advice: None,
         }
     }
 
@@ -302,6 +308,7 @@ mod tests {
             ignored_limit: None,
             rewrites: Vec::new(),
             growing: None,
+            advice: None,
         };
         assert_eq!(location.function(), Some("split"));
         insta::assert_snapshot!(location.markdown(true), @r"

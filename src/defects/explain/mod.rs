@@ -5,31 +5,38 @@
 
 pub(crate) mod variants;
 
+mod advice;
 mod callgrind;
 mod changes;
 mod component;
 mod contrast;
 mod counters;
 pub(crate) mod explainer;
+mod kept_cause;
 mod location;
 mod sampler;
 pub(crate) mod stacks;
 mod hot;
 mod names;
 pub(crate) mod profile;
+mod quantifier_names;
 mod quantifiers;
+mod query_times;
+mod triggers;
 pub(crate) mod rank;
 
+pub(crate) use advice::{Advice, Query};
 pub(crate) use callgrind::{VALGRIND, count_calls, read_callgrind};
 pub(crate) use changes::{Change, Changes};
 pub(crate) use component::Component;
 pub(crate) use contrast::Contrast;
 pub(crate) use hot::{Hot, RunTotals, hot};
+pub(crate) use kept_cause::{KeptCause, LONGEST_SAMPLE};
 pub(crate) use location::{FLAME_GRAPH, Location};
 pub(crate) use names::{function_of, readable};
-pub(crate) use quantifiers::{Instantiations, quantifier_instances};
 pub(crate) use rank::{HotFunction, Ranking};
 pub(crate) use sampler::{Frames, Sampled, Sampler, record_samples, sampled_frames};
+pub(crate) use triggers::read_triggers;
 
 use serde::{Deserialize, Serialize};
 

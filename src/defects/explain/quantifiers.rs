@@ -1,262 +1,199 @@
-//! How often Z3 instantiates each quantifier of a slow script, and of a fast form of it.
+//! The quantifiers that keep Z3 busy on a slow script: how often each is instantiated, which trigger
+//! each other, and whether the script is quick without one.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::hash::BuildHasher;
-use std::time::Duration;
 
-use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
+use super::advice::Query;
 use super::contrast::MOST_SHOWN;
+use super::quantifier_names::{OURS, find_lines, with_names};
+use super::triggers::{Usage, trace};
 use crate::defects::oracle::OracleError;
-use msf_smt::operator::declarations::renamed_words;
-use msf_smt::operator::perturbation::{names_in, new_name};
+use crate::defects::oracle::prover::Prover;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::printer::print_term;
 use msf_smt::smtlib::script::{Command, Script};
-use msf_smt::smtlib::symbol::Symbol;
-use msf_smt::smtlib::term::{Head, Parts, TermId};
+use msf_smt::smtlib::term::{Head, TermId};
+use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::written::text_for;
-use msf_solvers::solver::answer::Answer;
-use msf_solvers::solver::installed::Solver;
-use msf_solvers::solver::process::{Interrupt, Limits};
 use msf_support::markdown::{Table, cell, code};
+use msf_support::number::grouped;
 use msf_support::text::shortened;
 
 const MOST_LISTED: usize = 10;
+/// The script is tried without each of so many, and each names so many that it triggers.
+const FEW: usize = 3;
 /// A quantifier is listed if the slow script has so many times its instances, and at least the
 /// least.
 const FACTOR: u64 = 4;
 const LEAST: u64 = 20;
-/// A verifier's log has a line for each quantifier and query.
-const PROFILE_BYTES: usize = 32 << 20;
-/// Our renamings up to this number are recognised.
-const MOST_RENAMINGS: u32 = 1000;
+/// A proof seldom needs a chain of so many instances.
+const LOOP_DEPTH: u32 = 20;
+
+type Result<T> = std::result::Result<T, OracleError>;
 
 /// The quantifiers that the slow script instantiates far more often than the fast one, or most
 /// often if there is none. If none stands out, they are those that only the fast script
 /// instantiates: a solver that gives up has missed them.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Instantiations(Vec<Quantifier>);
 
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 struct Quantifier {
     /// Its `:qid`, or else the beginning of its text.
     name: String,
+    line: Option<usize>,
     slow: u64,
     fast: Option<u64>,
+    /// The longest chain of instances that ends in one of its own.
+    depth: u32,
+    /// Those that it triggers most, in words.
+    triggers: Vec<String>,
+    /// The target's run without it, if that is quick.
+    without: Option<Timed>,
 }
 
 impl Instantiations {
-    /// `None` if the target is no Z3, or counts no instance.
-    pub(crate) fn of(
-        slow: &Script,
-        fast: Option<&Script>,
-        target: &Solver,
-        limit: Duration,
-        interrupt: &Interrupt,
-    ) -> Result<Option<Self>, OracleError> {
-        let is_quantifier = |id| matches!(slow.terms.head(TermId(id)), Head::Forall | Head::Exists);
-        if !target.profile.family().starts_with("z3")
-            || !(0..slow.terms.len() as u32).any(is_quantifier)
-        {
+    /// `None` if the target is no Z3, or makes no instance.
+    pub(super) fn of(query: &Query<'_>, fast: Option<&Script>) -> Result<Option<Self>> {
+        let &Query { script, target, limit, meter, judge, .. } = query;
+        let (named, terms) = with_names(script, fast.unwrap_or(script));
+        if terms.is_empty() || !target.family().starts_with("z3") {
             return Ok(None);
         }
-        let (named, terms) = with_names(slow, fast.unwrap_or(slow));
-        let Some(of_slow) = counted(&named, target, limit, interrupt)? else { return Ok(None) };
-        let of_fast = fast
-            .map(|fast| counted(&with_names(fast, slow).0, target, limit, interrupt))
-            .transpose()?
-            .flatten();
-        let quantifier = |(name, &slow): (&String, &u64)| Quantifier {
-            fast: of_fast.as_ref().map(|counts| counts.get(name).copied().unwrap_or(0)),
-            name: name.clone(),
-            slow,
+
+        let measure = |script: &Script| {
+            let text = text_for(script, target.solver()).unwrap_or_default();
+            trace(target.solver(), &text, limit, meter, judge.interrupt)
         };
-        let mut all: Vec<Quantifier> = of_slow.iter().map(quantifier).collect();
-        all.retain(|it| it.slow >= LEAST.max(FACTOR * it.fast.unwrap_or(0)));
-        if all.is_empty() {
-            let missed = of_fast.iter().flatten().filter(|(name, count)| {
-                **count > 0 && of_slow.get(*name).is_none_or(|it| *it == 0)
-            });
-            all.extend(missed.map(|(name, &fast)| Quantifier {
-                name: name.clone(),
-                slow: 0,
-                fast: Some(fast),
-            }));
-        }
-        all.sort_by_key(|it| std::cmp::Reverse(it.slow.abs_diff(it.fast.unwrap_or(0))));
-        all.truncate(MOST_LISTED);
-        for it in &mut all {
-            if let Some(&term) = terms.get(&it.name) {
-                it.name = shortened(
-                    &print_term(&slow.terms, term, Dialect::SmtLib26).unwrap_or_default(),
-                    MOST_SHOWN,
-                );
+        let mut slow = measure(&named)?;
+        let fast = fast.map(|fast| measure(&with_names(fast, script).0)).transpose()?;
+        // Z3 has quantifiers of its own.
+        slow.retain(|name, _| terms.contains_key(name));
+
+        let lines = find_lines(script, query.text);
+        let find_line =
+            |name: &String| Some(query.start.advance((*lines.get(terms.get(name)?)?, 1)).line);
+        let show = |name: &String| match terms.get(name).filter(|_| name.starts_with(OURS)) {
+            Some(&term) => {
+                let text = print_term(&script.terms, term, Dialect::SmtLib26).unwrap_or_default();
+                shortened(&text, MOST_SHOWN)
             }
+            None => name.clone(),
+        };
+
+        let mut listed = Vec::new();
+        for (place, name) in choose(&slow, fast.as_ref()).into_iter().enumerate() {
+            let refer = |other: &String| match find_line(other) {
+                _ if other == name => "itself".to_owned(),
+                Some(line) => format!("line {line}"),
+                None => code(&show(other)),
+            };
+            let usage = slow.get(name);
+            let mut triggered = Vec::from_iter(usage.into_iter().flat_map(|it| &it.triggered));
+            triggered.sort_by_key(|&(other, count)| (other != name, Reverse(count)));
+
+            let is_open = place < FEW && listed.iter().all(|it: &Quantifier| it.without.is_none());
+            let tried = terms.get(name).filter(|_| is_open && usage.is_some());
+            listed.push(Quantifier {
+                name: show(name),
+                line: find_line(name),
+                slow: count(&slow, name),
+                fast: fast.as_ref().map(|fast| count(fast, name)),
+                depth: usage.map_or(0, |it| it.depth),
+                triggers: triggered.into_iter().take(FEW).map(|(other, _)| refer(other)).collect(),
+                without: tried
+                    .map_or(Ok(None), |&term| query.run_if_quick(&remove(script, term)))?,
+            });
         }
-        Ok((!of_slow.is_empty() || !all.is_empty()).then_some(Instantiations(all)))
+
+        listed.sort_by_key(|it| it.without.is_none());
+        Ok((!slow.is_empty() || !listed.is_empty()).then_some(Instantiations(listed)))
     }
 
-    pub(crate) fn markdown(&self) -> String {
+    /// Sentences of Markdown on the first quantifier, if that is the likely cause.
+    pub(super) fn describe_cause(&self) -> Option<String> {
+        let first = self.0.first().filter(|it| it.without.is_some() || it.depth >= LOOP_DEPTH)?;
+        let Quantifier { name, line, slow, depth, triggers, without, .. } = first;
+
+        let line = line.map_or_default(|line| format!(" in line {line}"));
+        let instances = grouped(&slow.to_string());
+        let chain = match &triggers[..] {
+            [] => String::new(),
+            _ => format!(" It triggers {}, {depth} generations deep.", triggers.join(" and ")),
+        };
+        let without = match without {
+            Some(Timed { answer, cpu_seconds, .. }) => {
+                format!("Without it, the target says {} after {cpu_seconds:.2} s.", answer.name())
+            }
+            None => "The target is slow without it too.".to_owned(),
+        };
+        Some(format!(
+            "The quantifier {}{line} has {instances} instances.{chain} {without}",
+            code(name)
+        ))
+    }
+
+    pub(super) fn markdown(&self) -> String {
         let Some(first) = self.0.first() else {
             return "## Quantifiers\n\nNo quantifier stands out by its number of instances.\n"
                 .into();
         };
+        let cause = self.describe_cause().map_or_default(|it| it + "\n\n");
         let sentence = match (first.slow, first.fast) {
             (0, _) => "Only the fast script instantiates these.",
-            (_, None) => "These are instantiated most often.",
+            (_, None) => "These make and trigger most instances.",
             (_, Some(_)) => "The slow script instantiates these far more often.",
         };
 
-        let table = Table::of(&self.0).left("quantifier", |it| code(&cell(&it.name)));
+        let table = Table::of(&self.0)
+            .left("quantifier", |it| code(&cell(&it.name)))
+            .right("line", |it| it.line.map_or("-".to_owned(), |it| it.to_string()));
         let table = match first.fast {
             Some(_) => table.right("slow", |it| it.slow).right("fast", |it| it.fast.unwrap_or(0)),
             None => table.right("instances", |it| it.slow),
         };
-        format!("## Quantifiers\n\n{sentence}\n\n{table}")
+        let table = table
+            .right("depth", |it| it.depth)
+            .left("triggers", |it| cell(&it.triggers.join(", ")));
+        format!("## Quantifiers\n\n{cause}{sentence}\n\n{table}")
     }
 }
 
-/// The instances by the name of their quantifier. Z3 prints them when it ends, so its own timeout
-/// must end it. `None` if it fails or is stopped.
-fn counted(
-    script: &Script,
-    z3: &Solver,
-    limit: Duration,
-    interrupt: &Interrupt,
-) -> Result<Option<BTreeMap<String, u64>>, OracleError> {
+type Usages = BTreeMap<String, Usage>;
+
+fn count(usages: &Usages, name: &str) -> u64 {
+    usages.get(name).map_or(0, |it| it.instances)
+}
+
+/// A harmless quantifier has as many instances as the loop that feeds it, so those that a
+/// quantifier triggers count for it too.
+fn choose<'a>(slow: &'a Usages, fast: Option<&'a Usages>) -> Vec<&'a String> {
+    let count_fast = |name: &str| fast.map_or(0, |fast| count(fast, name));
+
+    let mut names: Vec<&String> = slow.keys().collect();
+    names.retain(|name| count(slow, name) >= LEAST.max(FACTOR * count_fast(name)));
+    if names.is_empty() {
+        names.extend(fast.into_iter().flat_map(Usages::keys).filter(|it| !slow.contains_key(*it)));
+    }
+
+    let count_triggered = |name: &str| slow.get(name).map_or(0, |it| it.triggered.values().sum());
+    names.sort_by_key(|it| Reverse(count(slow, it).abs_diff(count_fast(it)) + count_triggered(it)));
+    names.truncate(MOST_LISTED);
+    names
+}
+
+/// The script without a quantifier that has instances. Such a `forall` is assumed, and such an
+/// `exists` is denied.
+fn remove(script: &Script, quantifier: TermId) -> Script {
     let mut script = script.clone();
-    script.commands.retain(|it| !it.is_other("set-option :timeout "));
-    let text = text_for(&script, z3).unwrap_or_default();
-    let text = format!(
-        "(set-option :smt.qi.profile true)\n(set-option :timeout {})\n{text}",
-        limit.as_millis()
-    );
-    let limits =
-        Limits { output_bytes: PROFILE_BYTES, ..Limits::cpu(2.0 * limit.as_secs_f64() + 1.0) };
-    let (answer, run) = z3.solve(&text, &limits, interrupt)?;
-    if answer == Answer::Interrupted {
-        Err(OracleError::Interrupted)
-    } else {
-        let output = run.whole_output().filter(|_| run.succeeded());
-        Ok(output.map(|[_, errors]| quantifier_instances(&errors)))
+    let value = if script.terms.head(quantifier) == Head::Forall { "true" } else { "false" };
+    let value = script.terms.applied(value, &[]);
+
+    for root in script.commands.iter_mut().flat_map(Command::terms_mut) {
+        *root = script.terms.substitute(*root, |_, term| value.filter(|_| term == quantifier));
     }
-}
-
-/// Reads lines such as `[quantifier_instances] name : 12 : 1 : 2`.
-pub(crate) fn quantifier_instances(printed: &str) -> BTreeMap<String, u64> {
-    let mut counts = BTreeMap::<String, u64>::new();
-    for line in printed.lines().filter_map(|line| line.strip_prefix("[quantifier_instances]")) {
-        let mut fields = line.split(" : ").map(str::trim);
-        if let (Some(name), Some(Ok(count))) = (fields.next(), fields.next().map(str::parse::<u64>))
-        {
-            let sum = counts.entry(name.to_owned()).or_default();
-            *sum = sum.saturating_add(count);
-        }
-    }
-    counts
-}
-
-/// Numbers the declared and defined names that the `other` script lacks, so that a name and its
-/// counterpart get the same number. Both are taken to have one order, unless `other` is one of our
-/// renamings.
-fn places_of_renamed(script: &Script, other: &Script) -> FxHashMap<Symbol, usize> {
-    let only_in = |one: &Script, other: &Script| -> Vec<Symbol> {
-        let shared: FxHashSet<Symbol> = names_in(other).collect();
-        names_in(one).filter(|it| !shared.contains(it)).collect()
-    };
-    let ours = only_in(script, other);
-    let theirs: FxHashMap<&str, usize> =
-        only_in(other, script).into_iter().map(Symbol::as_str).zip(0..).collect();
-
-    let by_renaming = |number| {
-        let place = |name: &Symbol| theirs.get(new_name(name.as_str(), number).as_str());
-        ours.iter().map(|name| Some((*name, *place(name)?))).collect()
-    };
-    (1..=MOST_RENAMINGS)
-        .find_map(by_renaming)
-        .unwrap_or_else(|| ours.into_iter().zip(0..).collect())
-}
-
-/// The script with a `:qid` for each quantifier that has none, and those quantifiers by it. Z3
-/// would name them by their lines, but these names are the same in the `other` script after a
-/// renaming or in another order.
-fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<String, TermId>) {
-    let numbered = |(name, place)| (name, Symbol::new(&format!("@{place}")));
-    let common_names: FxHashMap<Symbol, Symbol> =
-        places_of_renamed(script, other).into_iter().map(numbered).collect();
-    let common = |name: Symbol| common_names.get(&name).copied().unwrap_or(name);
-
-    let (mut named, mut unnamed) = (script.clone(), BTreeMap::new());
-    let (mut hashes, mut results) = (Vec::<u64>::new(), Vec::<TermId>::new());
-    for term in (0..script.terms.len() as u32).map(TermId) {
-        let parts = script.terms.parts(term);
-        let head = match parts.head {
-            Head::Constant(name) | Head::Function(name) | Head::Bound(name) => {
-                common(name).as_str().to_owned()
-            }
-            Head::Verbatim(text) => renamed_words(text, &common_names).as_str().to_owned(),
-            Head::Annotation(_) => String::new(),
-            head => format!("{head:?}"),
-        };
-        let below: Vec<u64> = parts.arguments.iter().map(|it| hashes[it.0 as usize]).collect();
-        let hash = FxBuildHasher.hash_one((head, parts.words, below));
-        let mut arguments: Vec<TermId> =
-            parts.arguments.iter().map(|it| results[it.0 as usize]).collect();
-        if let (Head::Forall | Head::Exists, [body]) = (parts.head, &mut arguments[..]) {
-            let (attributes, inner) = match named.terms.head(*body) {
-                Head::Annotation(text) => (text.as_str(), named.terms.arguments(*body)[0]),
-                _ => ("", *body),
-            };
-            if !attributes.contains(":qid") {
-                let head = Head::Annotation(Symbol::new(&format!(":qid q{hash:x} {attributes}")));
-                *body = named.terms.intern(Parts {
-                    head,
-                    sort: parts.sort,
-                    arguments: &[inner],
-                    words: &[],
-                    binders: &[],
-                });
-                unnamed.insert(format!("q{hash:x}"), term);
-            }
-        }
-        hashes.push(hash);
-        results.push(named.terms.with_arguments(term, &arguments));
-    }
-    named
-        .commands
-        .iter_mut()
-        .flat_map(Command::terms_mut)
-        .for_each(|term| *term = results[term.0 as usize]);
-    (named, unnamed)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use msf_smt::operator::perturbation::{renamed, shuffled};
-
-    #[test]
-    fn a_quantifier_has_one_name_in_all_forms() {
-        let text = "(declare-fun f (Int) Int)(declare-const x Int)\
-                    (define-fun g ((y Int)) Int (f y))\
-                    (assert (forall ((x Int)) (> (f x) 0)))\
-                    (assert (forall ((x Int)) (! (> (g x) 0) :pattern ((g x)))))\
-                    (assert (forall ((x Int)) (! (< x x) :qid own)))";
-        let script = Script::read(text);
-        let other = shuffled(&renamed(&script, 1), 1);
-        let names = |one, other| with_names(one, other).1.into_keys().collect::<Vec<_>>();
-        assert_eq!(
-            (names(&script, &other), 2),
-            (names(&other, &script), names(&script, &script).len())
-        );
-    }
-
-    #[test]
-    fn the_lines_of_one_name_add_up() {
-        let printed = "[quantifier_instances]  a : 12 : 1\nWARNING\n\
-             [quantifier_instances] a :      3 :   0 : 1\n";
-        assert_eq!(quantifier_instances(printed), BTreeMap::from([("a".to_owned(), 15)]));
-    }
+    script
 }

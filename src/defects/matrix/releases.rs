@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Matrix, Verdict, family};
+use super::{Matrix, Verdict, family, list_options};
 
 /// What one solver has of the defects.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,13 +25,23 @@ impl Release {
     }
 }
 
+/// Equal for the releases of one solver with the same options.
+fn identify(solver: &str) -> (&str, Vec<String>) {
+    (family(solver), list_options(solver))
+}
+
 impl Matrix {
+    pub(super) fn has_releases(&self) -> bool {
+        self.solvers.iter().map(|it| identify(it)).collect::<BTreeSet<_>>().len()
+            < self.solvers.len()
+    }
+
     /// What each solver has of the defects, in the order of the columns.
     pub(crate) fn releases(&self) -> Vec<Release> {
-        let mut seen: BTreeMap<&str, BTreeSet<usize>> = BTreeMap::new();
+        let mut seen: BTreeMap<_, BTreeSet<usize>> = BTreeMap::new();
         let mut releases = Vec::new();
         for (column, solver) in self.solvers.iter().enumerate() {
-            let seen = seen.entry(family(solver)).or_default();
+            let seen = seen.entry(identify(solver)).or_default();
             let before = seen.len();
             let mut defects = BTreeMap::new();
             for (number, row) in self.rows.iter().enumerate() {

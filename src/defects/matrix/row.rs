@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{Cell, Measure, Row, Subject, Verdict};
+use super::{Cell, Measure, Row, Subject, Verdict, list_options};
 use crate::defects::oracle::all_commands::AllCommands;
 use crate::defects::oracle::optima::{Optimum, list_other_optima};
 use crate::defects::oracle::prover::Prover;
@@ -114,6 +114,7 @@ impl Run {
 /// Whether `late` is the same or a newer version of `early`. Only then is a failure a regression.
 fn is_followed_by(early: &dyn Prover, late: &dyn Prover) -> bool {
     early.family() == late.family()
+        && list_options(early.name()) == list_options(late.name())
         && Version::number_in(early.version()) <= Version::number_in(late.version())
 }
 
@@ -161,6 +162,13 @@ impl Row {
             signs.iter().find_map(|sign| rows.iter().position(sign)).unwrap_or(rows.len() - 1);
         let mut row = Row { contradiction, ..rows.swap_remove(telling) };
         row.compare_optima(runs, provers);
+
+        let answers = |run: &Run, query| run.cell(query).verdict == Verdict::Answers;
+        let count = runs.iter().map(|run| run.cells.len()).max().unwrap_or(1);
+        let decided =
+            Vec::from_iter((0..count).filter(|&it| runs.iter().any(|run| answers(run, it))));
+        let solves = |run| !decided.is_empty() && decided.iter().all(|&it| answers(run, it));
+        row.solved = runs.iter().map(|run| row.contradiction.is_none() && solves(run)).collect();
         row
     }
 
@@ -243,6 +251,7 @@ impl Row {
         let named = |index: usize| provers[index].name().to_owned();
         Row {
             name: name.to_owned(),
+            solved: (0..cells.len()).map(|index| is(index, false)).collect(),
             first_bad: bad.map(named),
             first_good: bad.and_then(good_after).map(named),
             regressed: regression.is_some(),

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use super::releases::Release;
 use super::row::QUERY;
-use super::{Cell, LeftOut, Matrix, Row, Verdict};
+use super::{Cell, LeftOut, Matrix, Measure, Row, Verdict};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::seed;
 use msf_support::duration::round_seconds;
@@ -73,6 +73,9 @@ impl Matrix {
             }
         }
         self.write_details(out)?;
+        if self.measure == Measure::Time && self.rows.len() > 1 && self.solvers.len() > 1 {
+            writeln!(out, "\n{}", self.describe_ranking())?;
+        }
         self.write_releases(out)?;
         if !self.left_out.is_empty() {
             writeln!(out, "\nLeft out:\n")?;
@@ -107,7 +110,7 @@ impl Matrix {
                 .collect()
         };
         let good = those(false);
-        those(true).into_iter().find(|it| self.measure == super::Measure::Time && good.contains(it))
+        those(true).into_iter().find(|it| self.measure == Measure::Time && good.contains(it))
     }
 
     /// The reason of each error, crash and wrong answer, and which of several queries a row shows.
@@ -132,7 +135,12 @@ impl Matrix {
     /// How many defects each solver has, where there are several scripts to count.
     fn write_releases(&self, out: &mut String) -> std::fmt::Result {
         let kinds = self.kinds_of_defect();
-        if self.rows.len() < 2 || self.solvers.len() < 2 || kinds.is_empty() {
+        // The ranking says all about the times of different solvers.
+        let has_columns = match self.measure {
+            Measure::Time => self.has_releases(),
+            Measure::Answers => self.solvers.len() > 1,
+        };
+        if self.rows.len() < 2 || !has_columns || kinds.is_empty() {
             return Ok(());
         }
 
@@ -171,7 +179,6 @@ impl Matrix {
 
 #[cfg(test)]
 mod tests {
-    use super::super::Measure;
     use super::*;
 
     fn cell(result: &'static str, seconds: f64, verdict: Verdict) -> Cell {
@@ -210,6 +217,42 @@ mod tests {
         - bad: bad.smt2:1:1: no command
 
         Interrupted: 2 more scripts did not finish.
+        ");
+    }
+
+    #[test]
+    fn solvers_are_ranked_and_options_are_no_releases() {
+        let solvers = ["z3@1", "z3@2 flat=false", "cvc5@1"].map(str::to_owned).to_vec();
+        let answer = |seconds| cell("sat", seconds, Verdict::Answers);
+        let slow = || cell("timeout", 5.0, Verdict::Slow);
+        let refusal = || cell("error", 0.0, Verdict::Unclear);
+
+        let rows = [
+            vec![answer(1.0), slow(), refusal()],
+            vec![answer(1.0), answer(0.5), refusal()],
+            vec![slow(), slow(), answer(0.1)],
+        ];
+        let rows = rows.map(|cells| Row::of_cells("a", cells, &solvers, Measure::Time)).to_vec();
+        let matrix = Matrix {
+            measure: Measure::Time,
+            limit_seconds: 5.0,
+            rows,
+            solvers,
+            left_out: Vec::new(),
+            unfinished: 0,
+            internal_errors: 0,
+        };
+
+        let text = matrix.markdown();
+        assert!(!text.contains("regression") && !text.contains("so far"), "{text}");
+        insta::assert_snapshot!(matrix.describe_ranking(), @r"
+        | solver | solved | PAR-2 |
+        | --- | ---: | ---: |
+        | z3@1 | 2 | 12.0 s |
+        | cvc5@1 | 1 | 20.1 s |
+        | z3@2 flat=false | 1 | 20.5 s |
+
+        PAR-2 sums the CPU times, with twice the limit if unsolved. The best pair, z3@1 and cvc5@1, solves 3 of 3.
         ");
     }
 

@@ -52,6 +52,27 @@ impl Comparison {
         }
     }
 
+    /// How often the solver of this name and the other one succeed.
+    pub(crate) fn describe_rates(&self, name: &str) -> String {
+        let Comparison { other, forms, limit_seconds, target_fails, other_fails, .. } = self;
+        format!(
+            "of {forms} {}, {name} succeeds on {} and {other} on {} within {} s ({})",
+            self.name_forms(),
+            forms - target_fails,
+            forms - other_fails,
+            round_seconds(*limit_seconds),
+            self.describe_chance()
+        )
+    }
+
+    fn name_forms(&self) -> &'static str {
+        if self.are_seeds { "random seeds" } else { "renamings and orders" }
+    }
+
+    fn describe_chance(&self) -> String {
+        if self.chance() < 0.001 { "p < 0.001".into() } else { format!("p = {:.3}", self.chance()) }
+    }
+
     pub(crate) fn may_be_luck(&self) -> bool {
         matches!(self.conclude(), Conclusion::UnstableInBoth | Conclusion::NotSignificant)
     }
@@ -77,7 +98,7 @@ impl fmt::Display for Comparison {
             );
         }
 
-        let changes = if self.are_seeds { "random seeds" } else { "renamings and orders" };
+        let changes = self.name_forms();
         let tried = forms + repeated;
         write!(
             f,
@@ -91,8 +112,7 @@ impl fmt::Display for Comparison {
 
         match self.conclude() {
             Conclusion::InEveryForm => f.write_str(". That is too few for a statistical test."),
-            _ if self.chance() < 0.001 => f.write_str(" (Fisher's exact test: p < 0.001)."),
-            _ => write!(f, " (Fisher's exact test: p = {:.3}).", self.chance()),
+            _ => write!(f, " (Fisher's exact test: {}).", self.describe_chance()),
         }
     }
 }

@@ -17,6 +17,9 @@ use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{Interrupt, ProcessError};
 
+/// How the line begins in which Z3 prints the resource units that it has used so far.
+pub(super) const UNITS: &str = "(:rlimit ";
+
 /// What keeps an oracle from its verdict: our own fault or the user's wish, never a solver's
 /// failure.
 #[derive(Debug, thiserror::Error)]

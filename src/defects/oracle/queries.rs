@@ -177,7 +177,7 @@ fn states_answer(command: &Command) -> bool {
 
 /// Of a script with several queries: the one in which the target is stuck, and the script up to it.
 /// Earlier queries that the reference leaves open are dropped, because they say nothing about that
-/// one.
+/// one. `None` if that script is not clearly slow.
 pub(crate) fn stuck_query(
     script: &Script,
     target: &dyn Prover,
@@ -191,7 +191,12 @@ pub(crate) fn stuck_query(
 
     let Some(query) = judge.run(target, script, limit)?.find_stuck_query() else { return Ok(None) };
     let decided = judge.run(reference, &up_to(script, query, |_| true), limit)?.answers();
-    Ok(Some((query, up_to(script, query, |earlier| decided[earlier].is_solved()))))
+    let cut = up_to(script, query, |earlier| decided[earlier].is_solved());
+
+    // If the queries are only slow together, the limit ends in any of them.
+    let is_whole = cut.queries().count() == script.queries().count();
+    let is_slow = is_whole || judge.run(target, &cut, 2 * limit)?.has_run_out();
+    Ok(is_slow.then_some((query, cut)))
 }
 
 #[cfg(test)]

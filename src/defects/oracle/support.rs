@@ -18,8 +18,18 @@ use msf_smt::smtlib::term::Head;
 use msf_solvers::solver::settings::UNSUPPORTED_TACTICS;
 
 /// A script's theory already implies these sorts.
-const USUAL_SORTS: [&str; 9] =
-    ["->", "Bool", "Int", "Real", "String", "Seq", "Array", "BitVec", "FloatingPoint"];
+const USUAL_SORTS: [&str; 10] = [
+    "->",
+    "Bool",
+    "Int",
+    "Real",
+    "String",
+    "Seq",
+    "Array",
+    "BitVec",
+    "FloatingPoint",
+    "RoundingMode",
+];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

@@ -96,9 +96,8 @@ impl Search<'_> {
                 let others = chunks.iter().enumerate().filter(|(index, _)| *index != skipped);
                 others.flat_map(|(_, chunk)| chunk.iter().cloned()).collect()
             };
-            let complements: Vec<Vec<Group>> = (0..chunks.len()).map(without).collect();
-            if let Some(found) = self.first(complements.iter().map(|kept| keeping(kept)))? {
-                groups.clone_from(&complements[found]);
+            if let Some(found) = self.first((0..chunks.len()).map(|it| keeping(&without(it))))? {
+                groups = without(found);
                 parts = (parts - 1).max(2);
             } else if parts < groups.len() {
                 parts = (parts * 2).min(groups.len());
@@ -117,11 +116,7 @@ fn connected(script: &Script) -> Vec<Group> {
     let mut parents: Vec<usize> = (0..indices.len()).collect();
     for (number, &index) in indices.iter().enumerate() {
         let Command::Assert(root) = script.commands[index] else { continue };
-        #[expect(
-            clippy::iter_over_hash_type,
-            reason = "groups do not depend on the order in which they are joined"
-        )]
-        for symbol in declarations::symbols_under(script, std::iter::once(root)) {
+        for symbol in declarations::list_symbols(script, root) {
             let other = *owner.entry(symbol).or_insert(number);
             let (one, other) = (root_of(&mut parents, number), root_of(&mut parents, other));
             // The older one leads, so that groups stand in the order of the script.

@@ -2,9 +2,10 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use super::graph;
 use super::search::{Search, Stop};
 use msf_smt::operator::declarations;
-use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::script::{Command, Declaration, Script};
 use msf_smt::smtlib::signature::Associativity;
 use msf_smt::smtlib::sort::Sort;
 use msf_smt::smtlib::symbol::Symbol;
@@ -37,7 +38,7 @@ impl Edit {
 }
 
 /// A script and what its edits may use: variables that it does not have yet.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Draft {
     /// The script.
     pub script: Script,
@@ -46,12 +47,20 @@ pub(crate) struct Draft {
     /// tried.
     taken: Option<FxHashSet<Symbol>>,
     number: u32,
+    /// Those that may stand for the terms of each sort, once they were needed.
+    pub(super) variables: Option<FxHashMap<Sort, Vec<TermId>>>,
+    is_graph: bool,
 }
 
 impl Draft {
     /// A draft of `script`.
     pub(crate) fn new(script: &Script) -> Self {
-        Draft { script: script.clone(), fresh: FxHashMap::default(), taken: None, number: 0 }
+        Draft { script: script.clone(), ..Draft::default() }
+    }
+
+    /// A draft whose edited scripts are written with definitions.
+    pub(super) fn of_graph(script: Script) -> Self {
+        Draft { script, is_graph: true, ..Draft::default() }
     }
 
     /// A new variable, which is declared where an edit uses it.
@@ -90,34 +99,51 @@ impl Draft {
                 Command::Assert(term) if is_named(terms.parts(*term), "true")
             )
         });
-        for edit in edits {
-            if let Edit::Replace(_, by) | Edit::ReplaceArgument(_, _, by) = edit
-                && let Some(&(name, sort)) = self.fresh.get(by)
-                && !script.declarations().any(|each| each.name == name)
-            {
-                declarations::declare(&mut script, name, sort);
-            }
-        }
+
+        let point = declarations::declaration_point(&script);
+        script.commands.splice(point..point, self.declare_fresh(edits));
         declarations::drop_unused(&mut script);
         declare_before_definitions(&mut script);
-        script
+
+        if self.is_graph { graph::write(script) } else { script }
+    }
+
+    fn declare_fresh(&self, edits: &[Edit]) -> Vec<Command> {
+        let mut seen = FxHashSet::default();
+        let declare = |edit: &Edit| {
+            let (Edit::Replace(_, by) | Edit::ReplaceArgument(_, _, by)) = edit else {
+                return None;
+            };
+            let &(name, sort) = self.fresh.get(by).filter(|_| seen.insert(*by))?;
+            Some(Command::Declare(Declaration { name, parameters: Vec::new(), sort }))
+        };
+        edits.iter().filter_map(declare).collect()
     }
 }
 
 /// An edit may give a definition a variable that is declared after it.
 fn declare_before_definitions(script: &mut Script) {
-    let Some(start) = script.commands.iter().position(Command::is_definition) else { return };
-    for place in start..script.commands.len() {
-        let Command::Declare(declaration) = &script.commands[place] else { continue };
-        let uses_it = |command: &Command| {
-            command.is_definition()
-                && declarations::symbols_under(script, command.terms().into_iter())
-                    .contains(&declaration.name)
-        };
-        if let Some(first) = script.commands[..place].iter().position(uses_it) {
-            script.commands[first..=place].rotate_right(1);
+    let mut first_uses = FxHashMap::default();
+    for (place, command) in script.commands.iter().enumerate().filter(|it| it.1.is_definition()) {
+        for name in
+            command.terms().into_iter().flat_map(|it| declarations::list_symbols(script, it))
+        {
+            first_uses.entry(name).or_insert(place);
         }
     }
+    if first_uses.is_empty() {
+        return;
+    }
+
+    // A name that is declared again in a later scope stays there.
+    let mut placed = Vec::new();
+    for (place, command) in std::mem::take(&mut script.commands).into_iter().enumerate() {
+        let first_use =
+            if let Command::Declare(it) = &command { first_uses.remove(&it.name) } else { None };
+        placed.push((first_use.unwrap_or(place).min(place), command.is_definition(), command));
+    }
+    placed.sort_by_key(|&(place, is_definition, _)| (place, is_definition));
+    script.commands = placed.into_iter().map(|(.., command)| command).collect();
 }
 
 /// Whether a term is this operator without arguments.

@@ -20,6 +20,7 @@ pub(crate) mod concatenations;
 pub(crate) mod cosmetics;
 pub(crate) mod edit;
 mod expressions;
+mod graph;
 pub(crate) mod letters;
 pub(crate) mod literals;
 mod nesting;
@@ -35,7 +36,7 @@ mod tokens;
 use serde::Serialize;
 
 use crate::defects::oracle::OracleError;
-use msf_smt::operator::normal::{OPENINGS, opened};
+use msf_smt::operator::normal::OPENINGS;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
@@ -118,7 +119,7 @@ pub(crate) fn reduce(
     // The axioms of a large query need their patterns, so it is sliced before it is opened.
     let is_large = plan.strategy == Strategy::Levels && slicing::has_many_assertions(script);
     if !is_large
-        && let Some(open) = opened(script, &OPENINGS)
+        && let Some(open) = plan.strategy.open(script, &OPENINGS)
         && holds(&open, first, property, interrupt)?
     {
         let mut search = Search::new(open, property, plan, on_best, interrupt);
@@ -137,22 +138,22 @@ pub(crate) fn reduce(
         on_best(search.best(), &search.size(), &search.tally());
         let sliced = if is_large { search.slice() } else { Ok(()) };
         let result = sliced
-            .and_then(|()| search.open())
+            .and_then(|()| search.open(plan.strategy))
             .and_then(|()| search.reduce(plan.strategy, plan.freedom, plan.seed));
         searched = ended(&mut search, result)?.map(|ended| (search, ended));
     }
     let Some((mut search, ended)) = searched else { return Ok(None) };
     let unsure = if search.is_settled() { None } else { search.retreat() };
     let (mut result, mut after) = (search.best().clone(), search.size());
-    // The normal form writes out what the input shared: where nothing could be taken from it, the
-    // input is simpler.
-    if after.complexity > before.complexity
-        && after.bytes >= before.bytes
-        && ended != Ended::Interrupted
-        && holds(script, Rigour::Whole, property, interrupt)?
+    // Another form of the input may be longer, and a stop can come before it has shrunk.
+    let has_grown = after.bytes > before.bytes;
+    if has_grown
+        && (ended == Ended::Interrupted || holds(script, Rigour::Input, property, interrupt)?)
     {
         (result, after) = (script.clone(), before);
     }
+
+    let unsure = unsure.filter(|(_, size)| size.bytes < after.bytes);
     Ok(Some(Reduction {
         script: result,
         before,

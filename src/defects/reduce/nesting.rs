@@ -1,21 +1,25 @@
 //! Removes levels of nesting many at a time. The pass over the levels would need an accepted step,
 //! which is a slow run, for each.
 
-use super::edit::{Draft, Edit};
+use rustc_hash::FxHashMap;
+
+use super::edit::Edit;
 use super::search::{Search, Stop};
 use super::terms::{can_stand_for, levels};
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::{Head, TermId, Terms};
 
-/// The pass over the levels is quick enough for a shorter chain.
-const SHORTEST_CHAIN: usize = 8;
+/// The pass over the levels is quick enough for a shorter spine.
+const SHORTEST_SPINE: usize = 8;
 
 impl Search<'_> {
-    /// Drops the links of chains such as `(=> a (=> b …))`, halves first.
-    pub(super) fn shorten_chains(&mut self) -> Result<(), Stop> {
+    /// Drops terms of the *spine*, which is the longest path from a root to a leaf, halves first.
+    /// That shortens chains of hypotheses, of `let`s and of definitions alike.
+    pub(super) fn shorten_spine(&mut self) -> Result<(), Stop> {
         loop {
-            let edits = skip_longest_chain(self.best());
-            if edits.len() < SHORTEST_CHAIN || !self.make(&Draft::new(self.best()), &edits)? {
+            let draft = self.draft();
+            let edits = skip_spine(&draft.script);
+            if edits.len() < SHORTEST_SPINE || !self.make(&draft, &edits)? {
                 return Ok(());
             }
         }
@@ -23,42 +27,38 @@ impl Search<'_> {
 
     /// Puts `p` in the place of `(=> true p)`, `(and true p)` and `(or false p)`.
     pub(super) fn drop_neutral_constants(&mut self) -> Result<(), Stop> {
-        let script = self.best();
+        let draft = self.draft();
+        let script = &draft.script;
         let replace = |term| Some(Edit::Replace(term, find_beside_neutral(&script.terms, term)?));
         let edits: Vec<Edit> = levels(script).concat().into_iter().filter_map(replace).collect();
-
-        if !edits.is_empty() {
-            self.make(&Draft::new(script), &edits)?;
-        }
-        Ok(())
+        self.make(&draft, &edits).map(drop)
     }
 }
 
-/// For each link of the longest chain of one operator, the edit that skips it.
-fn skip_longest_chain(script: &Script) -> Vec<Edit> {
+/// For each term of the spine, the edit that puts the next one of its sort in its place.
+fn skip_spine(script: &Script) -> Vec<Edit> {
     let terms = &script.terms;
     let mut reached = levels(script).concat();
     // Arguments precede their terms.
     reached.sort_unstable();
 
-    let mut lengths = vec![0_usize; terms.len()];
-    let mut inner = vec![None; terms.len()];
+    let mut heights = vec![0_usize; terms.len()];
     for &term in &reached {
-        let is_link = |argument: &&TermId| {
-            terms.head(**argument) == terms.head(term)
-                && matches!(terms.head(term), Head::Operator(_))
-                && can_stand_for(script, **argument, term)
-        };
-        let links = terms.arguments(term).iter().filter(is_link);
-        if let Some(&next) = links.max_by_key(|it| lengths[it.0 as usize]) {
-            lengths[term.0 as usize] = lengths[next.0 as usize] + 1;
-            inner[term.0 as usize] = Some(next);
-        }
+        let below = terms.arguments(term).iter().map(|it| heights[it.0 as usize] + 1);
+        heights[term.0 as usize] = below.max().unwrap_or(0);
     }
+    let highest = |all: &[TermId]| all.iter().copied().max_by_key(|it| heights[it.0 as usize]);
+    let spine: Vec<TermId> =
+        std::iter::successors(highest(&reached), |&it| highest(terms.arguments(it))).collect();
 
-    let outermost = reached.into_iter().max_by_key(|it| lengths[it.0 as usize]);
-    let chain = std::iter::successors(outermost, |term| inner[term.0 as usize]);
-    chain.filter_map(|term| Some(Edit::Replace(term, inner[term.0 as usize]?))).collect()
+    let mut next_of_sort = FxHashMap::default();
+    let skip = |term| {
+        let next = next_of_sort.insert(terms.sort(term), term)?;
+        can_stand_for(script, next, term).then_some(Edit::Replace(term, next))
+    };
+    let mut edits: Vec<Edit> = spine.into_iter().rev().filter_map(skip).collect();
+    edits.reverse();
+    edits
 }
 
 /// The other argument of a connective whose one argument changes nothing.

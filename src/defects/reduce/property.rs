@@ -2,13 +2,14 @@
 
 mod answer;
 mod command;
-mod good;
+mod keeping;
 mod opposed;
 mod prescreen;
 mod slow;
 mod unstable;
 
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::{Prover, screening};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
@@ -16,7 +17,7 @@ use msf_solvers::solver::process::Interrupt;
 pub(crate) use crate::defects::oracle::judge::meter::{Meter, Spent};
 pub(crate) use answer::{CRASH_MARGIN, CRASH_PATIENCE, Keeps, KeptAnswer, RunLimit};
 pub(crate) use command::ExitCode;
-pub(crate) use good::StillGood;
+pub(crate) use keeping::{Condition, Keeping};
 pub(crate) use opposed::Opposed;
 pub(crate) use prescreen::Prescreen;
 pub(crate) use slow::{Robustness, Slow, SlowSettings, not_quick, refusal, tells_of_failed_run};
@@ -41,6 +42,11 @@ impl Rigour {
         interrupt: &Interrupt,
     ) -> &'a dyn Prover {
         if self == Rigour::Look { screening(prover, interrupt) } else { prover }
+    }
+
+    /// The same for a judge.
+    pub(crate) fn judge(self, judge: Judge<'_>) -> Judge<'_> {
+        if self == Rigour::Look { judge.with_fork_servers() } else { judge }
     }
 }
 

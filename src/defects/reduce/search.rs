@@ -6,6 +6,8 @@ use rayon::prelude::*;
 use serde::Serialize;
 
 use super::Plan;
+use super::edit::Draft;
+use super::graph::{self, Inline};
 use super::property::{Judgement, Property, Rigour};
 use super::size::Size;
 use crate::defects::oracle::OracleError;
@@ -69,6 +71,8 @@ pub(crate) struct Search<'a> {
     /// Whether what is settled has the property for certain; else it is what the search began with,
     /// and stands first in the trail.
     is_founded: bool,
+    /// Whether terms are edited in the [graph] of the best script.
+    has_graph: bool,
 }
 
 impl<'a> Search<'a> {
@@ -99,6 +103,7 @@ impl<'a> Search<'a> {
             nearest: None,
             trusting: false,
             is_founded: true,
+            has_graph: false,
         }
     }
 
@@ -132,6 +137,38 @@ impl<'a> Search<'a> {
         &self.best
     }
 
+    /// The best script in the form in which its terms are edited.
+    pub(super) fn draft(&self) -> Draft {
+        let graph = self.has_graph.then(|| graph::inline(&self.best, Inline::Constants));
+        graph.flatten().map_or_else(|| Draft::new(&self.best), Draft::of_graph)
+    }
+
+    /// Goes on with the graph of a script that has `let`s or definitions, if that keeps the
+    /// property. Functions are inlined only if that adds no symbol.
+    pub(super) fn try_graph(&mut self) -> Result<(), Stop> {
+        let graphs = [Inline::Functions, Inline::Constants].map(|it| graph::inline(&self.best, it));
+        let [with_functions, plain] = graphs.map(|it| it.map(graph::write));
+        let most = plain.as_ref().map_or(self.size.tokens, Script::tokens);
+        let candidate = with_functions.filter(|it| it.tokens() <= most).or(plain);
+
+        // A small term is written out at each use, and so is a term of an unknown sort.
+        self.has_graph = match candidate.filter(|it| it.tokens() / 2 <= self.size.tokens) {
+            Some(candidate) if candidate == self.best => true,
+            Some(candidate) if self.look(&candidate)? == Judgement::Holds => {
+                self.accept(&candidate, Size::of(&candidate, self.dialect));
+                true
+            }
+            _ => false,
+        };
+        Ok(())
+    }
+
+    /// In a graph the depth of terms does not count, because it depends on which have a name.
+    pub(super) fn is_smaller(&self, size: Size, other: Size) -> bool {
+        let counted = |it| if self.has_graph { Size { complexity: 0, ..it } } else { it };
+        counted(size) < counted(other)
+    }
+
     /// Its size.
     pub(crate) fn size(&self) -> Size {
         self.size
@@ -157,7 +194,8 @@ impl<'a> Search<'a> {
     pub(crate) fn attempt(&mut self, candidate: Script) -> Result<bool, Stop> {
         let size = Size::of(&candidate, self.dialect);
         // A recursion that no longer ends would make another defect, or none.
-        if size >= self.size || (has_open_answer(&candidate) && !has_open_answer(&self.best)) {
+        let is_endless = has_open_answer(&candidate) && !has_open_answer(&self.best);
+        if is_endless || !self.is_smaller(size, self.size) {
             return Ok(false);
         }
         let verdict = self.look(&candidate)?;
@@ -199,7 +237,7 @@ impl<'a> Search<'a> {
         }
         let unknown: Vec<(u128, &Script)> = candidates
             .into_iter()
-            .filter(|script| Size::of(script, self.dialect) < self.size)
+            .filter(|script| self.is_smaller(Size::of(script, self.dialect), self.size))
             .map(|script| (canonical_hash(script), script))
             .filter(|(hash, _)| !self.verdicts.contains_key(hash))
             .collect();
@@ -280,7 +318,7 @@ impl<'a> Search<'a> {
         let best = std::mem::replace(&mut self.best, self.settled.clone());
         let size = std::mem::replace(&mut self.size, Size::of(&self.settled, self.dialect));
         self.trail.clear();
-        (size < self.size).then_some((best, size))
+        self.is_smaller(size, self.size).then_some((best, size))
     }
 
     fn holds_wholly(&mut self, script: &Script) -> Result<bool, Stop> {

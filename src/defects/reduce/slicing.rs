@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use super::edit::{Draft, Edit};
 use super::search::{Search, Stop};
-use super::terms::{StandIn, levels};
+use super::terms::StandIn;
 use crate::defects::oracle::queries::alone;
 use msf_smt::operator::declarations::{assertion_indices, drop_unused};
 use msf_smt::operator::normal::{Opening, opened};
@@ -21,16 +21,18 @@ pub(super) fn has_many_assertions(script: &Script) -> bool {
 }
 
 impl Search<'_> {
-    /// Reduces a large query while that goes quickly. Its options and `let`s stay, because solvers
-    /// are slow without them.
+    /// Reduces a large query while that goes quickly. Its options and patterns stay, because
+    /// solvers are slow without them.
     pub(super) fn slice(&mut self) -> Result<(), Stop> {
         // A solver fails on a `:status` that the first dropped assertion has made wrong.
         self.first(opened(self.best(), &[Opening::Remarks]))?;
         self.keep_one_query()?;
+        self.try_graph()?;
         loop {
             let before = self.size().bytes;
             self.keep_core()?;
             self.drop_unused_signatures()?;
+            self.shorten_spine()?;
             self.simplify_formulas()?;
             if self.size().bytes >= before - before / 10 {
                 return Ok(());
@@ -41,10 +43,9 @@ impl Search<'_> {
     /// Simplifies Boolean terms from the roots down. A simpler goal needs fewer axioms, so the core
     /// is taken again.
     fn simplify_formulas(&mut self) -> Result<(), Stop> {
+        let kinds = [StandIn::Constant, StandIn::Argument];
         let (mut level, mut sliced_at) = (0, self.size().tokens);
-        while let Some(mut terms) = levels(self.best()).into_iter().nth(level) {
-            terms.retain(|&term| self.best().terms.sort(term) == Sort::BOOL);
-            self.simplify_level(&terms, &[StandIn::Constant, StandIn::Argument])?;
+        while self.simplify_level(level, Some(Sort::BOOL), &kinds)? {
             level += 1;
             if self.size().tokens < sliced_at - sliced_at / 4 {
                 self.keep_core()?;

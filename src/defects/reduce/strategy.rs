@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::search::{Search, Stop};
 use super::signatures::has_signatures;
-use msf_smt::operator::normal::{OPENINGS, opened};
+use msf_smt::operator::normal::{OPENINGS, Opening, opened};
+use msf_smt::smtlib::script::Script;
 
 /// A published strategy, or the best combination.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize, clap::ValueEnum)]
@@ -23,6 +24,15 @@ pub(crate) enum Strategy {
     DeltaSmt,
     /// STORM's binary search for the fewest assertions, then for the least depth.
     Storm,
+}
+
+impl Strategy {
+    /// The script with these openings. Ours edits shared terms in their graph, so it expands
+    /// nothing that adds symbols.
+    pub(super) fn open(self, script: &Script, openings: &[Opening]) -> Option<Script> {
+        opened(script, openings)
+            .filter(|open| self != Strategy::Levels || open.tokens() <= script.tokens())
+    }
 }
 
 /// What a reduction may change.
@@ -61,9 +71,9 @@ impl Search<'_> {
     }
 
     /// Brings the script into its normal form, as far as that keeps the property.
-    pub(crate) fn open(&mut self) -> Result<(), Stop> {
+    pub(crate) fn open(&mut self, strategy: Strategy) -> Result<(), Stop> {
         for opening in OPENINGS {
-            if let Some(candidate) = opened(self.best(), &[opening])
+            if let Some(candidate) = strategy.open(self.best(), &[opening])
                 && candidate != *self.best()
             {
                 self.attempt_wholly(&candidate)?;
@@ -86,6 +96,8 @@ impl Search<'_> {
         // What a milestone refuted is known not to hold, and other ways are found in the next
         // round.
         loop {
+            self.try_graph()?;
+
             let before = self.size();
             let has_signatures = has_signatures(self.best());
             if has_signatures {
@@ -101,7 +113,7 @@ impl Search<'_> {
             if has_signatures {
                 self.drop_commands(freedom.keep_logic)?;
             }
-            let smaller = self.size() < before;
+            let smaller = self.is_smaller(self.size(), before);
             let stands = !smaller || self.milestone()?;
             if stands && !smaller {
                 return Ok(());

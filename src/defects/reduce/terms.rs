@@ -3,11 +3,10 @@
 
 use std::collections::VecDeque;
 
-use rustc_hash::FxHashSet;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::edit::{Draft, Edit, takes_any_number};
 use super::search::{Search, Stop};
-use msf_smt::operator::declarations::named_by_commands;
 use msf_smt::smtlib::bit_vector::WIDEST;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::signature::table;
@@ -17,73 +16,63 @@ use msf_smt::smtlib::term::{Head, LiteralKind, Parts, TermId};
 
 /// How many subterms, beyond its arguments, may stand for a term: the nearest ones.
 const MOST_DESCENDANTS: usize = 6;
+/// They are sought among so many, so that a level costs linear time.
+const MOST_VISITED: usize = 500;
 
 impl Search<'_> {
-    /// One pass over the levels of the terms: at each, drops arguments, then puts simpler terms in
-    /// the place of all terms of the level at once, kind by kind. Returns whether anything became
-    /// smaller.
-    pub(crate) fn simplify_terms(&mut self) -> Result<bool, Stop> {
-        let before = self.size();
-        self.shorten_chains()?;
-        self.drop_arguments()?;
+    /// One pass over the levels of the terms, from the roots down.
+    pub(super) fn simplify_terms(&mut self) -> Result<(), Stop> {
+        self.shorten_spine()?;
 
         let mut level = 0;
-        while let Some(terms) = levels(self.best()).into_iter().nth(level) {
-            self.simplify_level(&terms, &StandIn::ALL)?;
+        while self.simplify_level(level, None, &StandIn::ALL)? {
             self.drop_neutral_constants()?;
             level += 1;
         }
-        self.simplify_occurrences()?;
-        Ok(self.size() < before)
+        self.simplify_occurrences()
     }
 
-    /// Simplifies terms of one level together: of several ways for each, all first ways, then all
-    /// second ways…
+    /// Simplifies the terms of one level, or those of one sort, and says whether there is such a
+    /// level. It drops arguments, halves first. Then it replaces all terms together: of several ways
+    /// for each, all first ways, then all second ways…
     pub(super) fn simplify_level(
         &mut self,
-        terms: &[TermId],
+        level: usize,
+        sort: Option<Sort>,
         kinds: &[StandIn],
-    ) -> Result<(), Stop> {
-        let mut draft = Draft::new(self.best());
+    ) -> Result<bool, Stop> {
+        let mut draft = self.draft();
+        let Some(mut terms) = levels(&draft.script).into_iter().nth(level) else {
+            return Ok(false);
+        };
+        terms.retain(|&term| sort.is_none_or(|sort| draft.script.terms.sort(term) == sort));
+
         let mut made: Vec<Edit> = Vec::new();
+        for &term in terms.iter().filter(|&&it| takes_any_number(draft.script.terms.parts(it))) {
+            let places = 0..draft.script.terms.arguments(term).len();
+            let edits: Vec<Edit> = places.map(|place| Edit::DropArgument(term, place)).collect();
+            self.make_on_top(&draft, &mut made, &edits)?;
+        }
+
         for kind in kinds {
             let ways: Vec<Vec<Edit>> =
                 terms.iter().map(|&term| kind.edits(&mut draft, term)).collect();
+
             for round in 0..ways.iter().map(Vec::len).max().unwrap_or(0) {
-                let open = |edit: &Edit| !made.iter().any(|done| done.subject() == edit.subject());
-                let batch: Vec<Edit> =
-                    ways.iter().filter_map(|ways| ways.get(round)).copied().filter(open).collect();
+                let done: FxHashSet<_> = made.iter().map(|it| it.subject()).collect();
+                let batch = ways.iter().filter_map(|ways| ways.get(round)).copied();
+                let batch: Vec<Edit> = batch.filter(|it| !done.contains(&it.subject())).collect();
                 self.make_on_top(&draft, &mut made, &batch)?;
             }
         }
-        Ok(())
-    }
-
-    /// Drops arguments of operators that take any number, halves first.
-    fn drop_arguments(&mut self) -> Result<(), Stop> {
-        let mut seen = 0;
-        loop {
-            let draft = Draft::new(self.best());
-            let terms = &draft.script.terms;
-            let wide: Vec<TermId> = levels(&draft.script)
-                .concat()
-                .into_iter()
-                .filter(|&term| takes_any_number(terms.parts(term)))
-                .collect();
-            let Some(&term) = wide.get(seen) else { return Ok(()) };
-            let edits: Vec<Edit> = (0..terms.arguments(term).len())
-                .map(|place| Edit::DropArgument(term, place))
-                .collect();
-            self.make(&draft, &edits)?;
-            seen += 1;
-        }
+        Ok(true)
     }
 
     /// Terms that stand in several places: each place by itself, since all together could not be
     /// simplified.
     fn simplify_occurrences(&mut self) -> Result<(), Stop> {
         for kind in StandIn::ALL {
-            let draft = &mut Draft::new(self.best());
+            let draft = &mut self.draft();
             let mut uses = vec![0_u32; draft.script.terms.len()];
             let reached = levels(&draft.script).concat();
             for &term in &reached {
@@ -114,17 +103,11 @@ impl Search<'_> {
     }
 }
 
-/// The subterms of all assertions and of the definitions that cannot be expanded, by their distance
-/// from the root that is nearest.
+/// The subterms of all assertions and definitions, by their distance from the root that is nearest.
 pub(crate) fn levels(script: &Script) -> Vec<Vec<TermId>> {
-    levels_with(script, named_by_commands(script).map(|definition| definition.body))
-}
-
-/// [`levels`], given the bodies of the definitions that commands name.
-fn levels_with(script: &Script, named: impl Iterator<Item = TermId>) -> Vec<Vec<TermId>> {
     let mut seen = vec![false; script.terms.len()];
-    let recursive = script.commands.iter().filter(|it| matches!(it, Command::DefineRecursive(_)));
-    let roots = script.assertions().chain(recursive.flat_map(Command::terms)).chain(named);
+    let definitions = script.commands.iter().filter(|it| it.is_definition());
+    let roots = script.assertions().chain(definitions.flat_map(Command::terms));
     let mut queue: VecDeque<(TermId, usize)> = roots.map(|root| (root, 0)).collect();
     let mut levels: Vec<Vec<TermId>> = Vec::new();
     while let Some((term, level)) = queue.pop_front() {
@@ -170,7 +153,11 @@ impl StandIn {
         let sort = draft.script.terms.sort(term);
         let by: Vec<TermId> = match self {
             StandIn::Constant => constants(draft, sort),
-            StandIn::Variable => variables(&draft.script, sort),
+            StandIn::Variable => {
+                let variables =
+                    draft.variables.get_or_insert_with(|| list_variables(&draft.script));
+                variables.get(&sort).cloned().unwrap_or_default()
+            }
             StandIn::Argument => {
                 let terms = &draft.script.terms;
                 terms
@@ -226,7 +213,7 @@ fn descendants(script: &Script, term: TermId) -> Vec<TermId> {
     let arguments = queue.len();
     let mut seen = FxHashSet::default();
     let mut found = Vec::new();
-    while let Some(next) = queue.pop_front() {
+    while let Some(next) = queue.pop_front().filter(|_| seen.len() < arguments + MOST_VISITED) {
         if !seen.insert(next) {
             continue;
         }
@@ -297,22 +284,21 @@ pub(crate) fn constants(draft: &mut Draft, sort: Sort) -> Vec<TermId> {
     }
 }
 
-/// The declared variables of this sort, in order.
-fn variables(script: &Script, sort: Sort) -> Vec<TermId> {
-    let named: Vec<_> = named_by_commands(script).collect();
-    // Such a name would get into its own definition.
-    let is_defined = |name| named.iter().any(|definition| definition.name == name);
+/// The first two declared variables of each sort. So an earlier one stands for later ones, never the
+/// other way round. A defined name is none, because it could get into its own definition.
+fn list_variables(script: &Script) -> FxHashMap<Sort, Vec<TermId>> {
+    let defined: FxHashSet<Symbol> = (script.commands.iter())
+        .filter_map(|it| if let Command::Define(it) = it { Some(it.name) } else { None })
+        .collect();
+    let mut reached = levels(script).concat();
+    reached.sort_unstable();
 
-    let mut found: Vec<TermId> = Vec::new();
-    for level in levels_with(script, named.iter().map(|definition| definition.body)) {
-        let is_variable = |term: &TermId| {
-            matches!(script.terms.head(*term), Head::Constant(name) if !is_defined(name))
-                && script.terms.sort(*term) == sort
-        };
-        found.extend(level.into_iter().filter(is_variable));
+    let mut variables = FxHashMap::<Sort, Vec<TermId>>::default();
+    for term in reached {
+        if matches!(script.terms.head(term), Head::Constant(name) if !defined.contains(&name)) {
+            let of_sort = variables.entry(script.terms.sort(term)).or_default();
+            of_sort.extend((of_sort.len() < 2).then_some(term));
+        }
     }
-    // One that is declared first stands for later ones, never the other way round.
-    found.sort_unstable();
-    found.truncate(2);
-    found
+    variables
 }

@@ -10,6 +10,7 @@ use super::strategy::{Freedom, Strategy};
 use super::terms::{StandIn, levels};
 use super::*;
 use msf_smt::generator::{Generator, Parameters, StringGenerator};
+use msf_smt::operator::normal::opened;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_support::random::rng_for;
@@ -163,11 +164,6 @@ fn what_could_not_be_made_smaller_than_its_normal_form_stays_as_it_is() {
     let property = Words::new(&["str.indexof"]);
     let reduction = reduce(&script, &property, &plan, &|_, _, _| {}, &Interrupt::new());
     let reduction = reduction.expect("no solver").expect("the input has it");
-    assert!(
-        reduction.after.complexity <= reduction.before.complexity,
-        "{}",
-        text_of(&reduction.script)
-    );
     assert_eq!(reduction.script, script);
 }
 
@@ -423,6 +419,25 @@ fn a_long_chain_of_hypotheses_goes_in_few_steps() {
     let reduction = reduced(&script_of(&text), &property, Strategy::Levels, 1).expect("it holds");
     assert_eq!(text_of(&reduction.script).matches("=>").count(), 1);
     assert!(reduction.tally.accepted < 25, "{:?}", reduction.tally);
+}
+
+#[test]
+fn thousands_of_lets_or_definitions_go_in_few_steps() {
+    let value = |level: usize| match level {
+        1234 => "(+ a1233 (str.len \"needle\"))".to_owned(),
+        _ => format!("(ite (< a{0} {level}) (* a{0} x) a{0})", level - 1),
+    };
+    let join = |each: &dyn Fn(usize) -> String| (1..=2000).map(each).collect::<String>();
+    let lets = join(&|it| format!("(let ((a{it} {})) ", value(it)));
+    let lets = format!("(assert {lets}(> a2000 0){})", ")".repeat(2000));
+    let definitions = join(&|it| format!("(define-fun a{it} () Int {})", value(it)));
+
+    for body in [lets, definitions + "(assert (> a2000 0))"] {
+        let script = script_of(&format!("(declare-const x Int)(declare-const a0 Int){body}"));
+        let reduction = reduced(&script, &Words::new(&["needle"]), Strategy::Levels, 1);
+        let Reduction { script, after, tally, .. } = reduction.expect("the input has it");
+        assert!(after.bytes < 60 && tally.judged < 150, "{tally:?}: {}", text_of(&script));
+    }
 }
 
 proptest! {

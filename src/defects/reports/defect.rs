@@ -111,6 +111,9 @@ pub(crate) struct Member {
     pub name: String,
     /// Its file.
     pub path: String,
+    /// Whether only a part of it has this cause.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_part: bool,
     /// Its size as it was found.
     pub found: Size,
     /// Its size after reduction; none if it was not reduced, because the defect's pattern explains

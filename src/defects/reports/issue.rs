@@ -317,6 +317,7 @@ pub(crate) mod tests {
         let row = Row {
             name: "reduced".to_owned(),
             cells: versions.iter().map(|(_, seconds)| cell(*seconds)).collect(),
+            solved: Vec::new(),
             first_bad: None,
             first_good: None,
             regressed: false,

@@ -170,6 +170,7 @@ impl List {
         let mut out = format!("# {}{unfinished}\n\n", self.heading());
 
         let (shown, _) = split_ranked_last(&self.defects, |it| it.cause.doubt);
+        out.extend(shown.iter().filter_map(|it| it.advise()).map(|it| it + "\n\n"));
         if !shown.is_empty() {
             out += &table(&shown);
         }

@@ -4,14 +4,14 @@ use std::fmt::{self, Write};
 
 use super::explanation::where_time_goes;
 use super::{DefectReport, Evidence, Member, PatternReport, evidence};
-use crate::defects::explain::WhereTime;
 use crate::defects::explain::variants::Variant;
+use crate::defects::explain::{Advice, WhereTime};
 use crate::defects::known;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::oracle::performance::NotConfirmed;
 use msf_support::duration::round_seconds;
-use msf_support::markdown::{Table, fenced, plain, plain_cell};
+use msf_support::markdown::{Table, code, fenced, plain, plain_cell};
 use msf_support::number::counted;
 
 /// A script as it was found is shown up to this many bytes. It lies beside the report in any case.
@@ -23,7 +23,8 @@ const NO_REFERENCE: &str = "This shows **no defect**, because no quick reference
 
 impl DefectReport {
     pub(crate) fn markdown(&self) -> String {
-        let cause = self.cause.markdown();
+        let advice = self.advise().map_or_default(|it| it + "\n\n");
+        let cause = advice + &self.cause.markdown();
         let mut out = match (&self.evidence, &self.confirmed) {
             (Some(Evidence::Inputs(inputs)), Some(confirmed))
                 if let Some(growth) = &self.cause.growth =>
@@ -54,6 +55,12 @@ impl DefectReport {
                 format!("{head}\n{cause}")
             }
         };
+        out.extend(
+            self.find_advice()
+                .into_iter()
+                .flat_map(Advice::list_sections)
+                .map(|it| format!("\n{it}")),
+        );
         out += &self.examples_section("##");
         out.extend(self.comparison.as_ref().map(compared));
         out.extend(self.pattern.as_ref().map(pattern));
@@ -67,6 +74,20 @@ impl DefectReport {
             out += &evidence::as_found(&self.as_found);
         }
         out
+    }
+
+    fn find_advice(&self) -> Option<&Advice> {
+        self.cause.location.as_ref()?.advice.as_ref()
+    }
+
+    /// Sentences of Markdown on the axioms and queries of the user's script. They are private.
+    pub(crate) fn advise(&self) -> Option<String> {
+        let advice = self.find_advice()?.describe()?;
+        Some(format!(
+            "Defect {:03} in {}: {advice}",
+            self.number,
+            code(&self.members.first()?.name)
+        ))
     }
 
     /// An older version's unverified answer shows no regression.
@@ -110,7 +131,9 @@ impl DefectReport {
         }
 
         let table = Table::of(self.members.iter().zip(&self.cause.joined))
-            .left("script", |(member, _)| plain_cell(&member.name))
+            .left("script", |(Member { name, is_part, .. }, _)| {
+                format!("{}{}", if *is_part { "a part of " } else { "" }, plain_cell(name))
+            })
             .right("bytes", |(member, _)| member.found.bytes)
             .right("reduced", |(Member { reduced, unfinished, .. }, _)| {
                 let bytes = reduced.map_or("-".to_owned(), |size| size.bytes.to_string());

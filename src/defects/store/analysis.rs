@@ -8,6 +8,7 @@ mod diagnosis;
 mod growth;
 mod narrowing;
 mod onset;
+mod query;
 mod reduction;
 mod rewrites;
 #[cfg(test)]
@@ -48,9 +49,6 @@ type IsSlow<'a> = &'a dyn Fn(&Script) -> Result<bool>;
 /// What an analysis asks of solvers.
 pub(super) trait SolverAccess: Sync {
     fn target(&self) -> &dyn Prover;
-
-    /// The target with further arguments.
-    fn target_with(&self, arguments: &[&str]) -> Box<dyn Prover>;
 
     /// The first reference.
     fn reference(&self) -> &dyn Prover;
@@ -237,7 +235,7 @@ impl<'a> Analysis<'a> {
     }
 
     /// Runs a quick check.
-    fn looks_slow(&self, slow: &Slow<'_>, script: &Script) -> Result<bool> {
+    fn looks_slow(&self, slow: &dyn Property, script: &Script) -> Result<bool> {
         Ok(slow.judge(script, Rigour::Look, self.work.interrupt)? == Judgement::Holds)
     }
 
@@ -260,6 +258,7 @@ impl<'a> Analysis<'a> {
         Ok(Signature {
             symptom: self.symptom,
             pairing: self.pairing,
+            is_users: self.thresholds.is_users(),
             support: Support::measure(script, self.solvers.target(), self.judge())?,
             changes: self.find_changes(script, &missing)?,
             rewrites: MissingRewrites { sufficient, ..MissingRewrites::of(missing) },

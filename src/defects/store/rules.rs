@@ -19,11 +19,13 @@ use super::signature::{Pairing, Signature};
 use crate::defects::oracle::theory::Theory;
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Diagnosis;
+use msf_solvers::solver::settings::OptionChange;
 
 /// The strongest evidence comes first.
-const RULES: [fn(&Pair<'_>) -> Ruling; 12] = [
+const RULES: [fn(&Pair<'_>) -> Ruling; 13] = [
     by_commit,
     by_growth,
+    by_claims,
     by_shape,
     by_doubt,
     by_changed_function,
@@ -117,6 +119,18 @@ fn grow_alike(one: &Signature, other: &Signature) -> Option<bool> {
         ),
         _ => Some(false),
     }
+}
+
+/// A report says that the release and the cure of a cause are those of a user's script, so they must
+/// have shown on that script.
+fn by_claims(pair: &Pair<'_>) -> Ruling {
+    fn list_claims(entry: &Entry) -> Option<(&String, &Option<OptionChange>)> {
+        entry.diagnosis().map(|it| (&it.first_bad, &it.cure))
+    }
+
+    let is_users = pair.candidate.signature().is_some_and(|it| it.is_users);
+    let differs = pair.reduced.iter().any(|it| list_claims(it) != list_claims(pair.candidate));
+    if is_users && differs && !pair.is_cause_known() { Ruling::Different } else { Ruling::Unknown }
 }
 
 fn by_shape(pair: &Pair<'_>) -> Ruling {

@@ -279,9 +279,9 @@ impl Examine for Session {
     }
 
     fn reduce(&self, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {
-        let fact = self.analysis_of(entry, work).reduce(entry)?;
-        let is_stopped = work.interrupt.is_set() && matches!(fact, Some(Fact::Narrowed(_)));
-        work.facts.extend(fact);
+        let Some(finding) = self.analysis_of(entry, work).reduce(entry)? else { return Ok(()) };
+        let is_stopped = work.interrupt.is_set() && matches!(finding.fact, Fact::Narrowed(_));
+        work.note(finding);
         if is_stopped { Err(OracleError::Interrupted.into()) } else { Ok(()) }
     }
 

@@ -36,6 +36,9 @@ pub(crate) struct Signature {
     pub(crate) support: Support,
     pub(crate) symptom: Symptom,
     pub(crate) pairing: Pairing,
+    /// Whether it is of a user's script, whose own diagnosis it has.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_users: bool,
     #[serde(flatten)]
     pub(crate) rewrites: MissingRewrites,
     /// The changed functions that the target runs on the script, or on the terms of its missing

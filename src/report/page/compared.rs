@@ -35,7 +35,7 @@ fn render_verdicts(compared: &Compared) -> Markup {
         });
     let notes = compared.group_notes();
     let table_of_notes = Table::of(&notes)
-        .column("left out or changed", |(note, _)| Cell::text(note))
+        .column("note", |(note, _)| Cell::text(note))
         .column("queries", |(_, rows)| Cell::count(rows.len() as u64));
 
     html! {
@@ -94,6 +94,7 @@ fn render_change(change: &Change, out: &Path) -> Markup {
         article {
             h3 { (format!("Defect {:03}", change.number)) }
             p { (prose(&change.describe())) }
+            @if let Some(advice) = &change.advice { p { (prose(advice)) } }
             @if let Some(function) = &change.function { p { "Stuck in " code { (function) } } }
             div.copyable {
                 button type="button" class="copy" { "copy" }

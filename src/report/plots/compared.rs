@@ -1,7 +1,9 @@
-//! The times of a user's queries on two solvers: one against the other, and their distributions.
+//! The times of a user's queries on several solvers: one against another, and their distributions.
 
 use super::{LEAST, arm_stroke, line_entry};
 use crate::defects::compare::{Compared, Pair, Row, Run, Verdict};
+use crate::defects::matrix::Matrix;
+use crate::defects::reports::names::without_paths;
 use crate::report::figure::canvas::Drawing;
 use crate::report::figure::chart::{Axis, Chart, Entry, Swatch};
 use crate::report::figure::palette::{Ink, Shape, Stroke};
@@ -17,9 +19,11 @@ const MOST_DOTS: usize = 2000;
 pub(in crate::report) fn figures(compared: &Compared) -> [Figure; 2] {
     let scored: Vec<(&Row, Pair<Option<f64>>)> =
         compared.queries.iter().filter_map(|row| Some((row, row.solving_seconds()?))).collect();
-    let unless_empty = |draw: fn(&Compared, &[Scored<'_>]) -> Drawing| match scored[..] {
+    let solvers = compared.scores.both().map(|it| &*it.solver).map(compared.make_path_remover());
+    let times = [0, 1].map(|side| scored.iter().map(|(_, it)| *it.both()[side]).collect());
+    let unless_empty = |draw: &dyn Fn() -> Drawing| match scored[..] {
         [] => Err("No query that both solvers accept is settled yet.".to_owned()),
-        _ => Ok(draw(compared, &scored)),
+        _ => Ok(draw()),
     };
 
     let scatter = Figure {
@@ -28,21 +32,36 @@ pub(in crate::report) fn figures(compared: &Compared) -> [Figure; 2] {
         caption: "Each point is a query. The target is slower above the diagonal, and an unsolved \
                   query lies on the dashed line of its solver's limit."
             .to_owned(),
-        drawing: unless_empty(draw_scatter),
+        drawing: unless_empty(&|| draw_scatter(compared, &scored, &times)),
         data: tabulate(compared, &scored),
     };
-    let distribution = Figure {
-        name: "cdf".into(),
-        title: "Distribution of solving times".into(),
-        caption:
-            "The share of the queries that each solver solves within a given time. The higher \
-                  curve is the better one."
-                .to_owned(),
-        drawing: unless_empty(draw_cdf),
-        data: tabulate(compared, &scored),
-    };
-    [scatter, distribution]
+    let drawing = unless_empty(&|| draw_cdf(&solvers, &times, compared.limit_seconds));
+    [scatter, name_distribution(drawing, tabulate(compared, &scored))]
 }
+
+pub(in crate::report) fn distribution(matrix: &Matrix) -> Figure {
+    let labels: Vec<&str> = matrix.solvers.iter().map(String::as_str).collect();
+    let solvers: Vec<String> = labels.iter().map(|it| without_paths(it, &labels)).collect();
+    let times: Vec<Times> = (0..solvers.len()).map(|it| matrix.list_times(it)).collect();
+
+    let data = Data::default()
+        .fill(&matrix.rank_solvers())
+        .store("solver", |it| without_paths(&it.solver, &labels))
+        .store("solved", |it| it.solved)
+        .store("par2_seconds", |it| it.par2_seconds)
+        .finish();
+    name_distribution(Ok(draw_cdf(&solvers, &times, matrix.limit_seconds)), data)
+}
+
+fn name_distribution(drawing: Result<Drawing, String>, data: Data) -> Figure {
+    let caption = "The share of the queries that each solver solves within a given time. The higher \
+                   curve is the better one.";
+    let title = "Distribution of solving times".into();
+    Figure { name: "cdf".into(), title, caption: caption.into(), drawing, data }
+}
+
+/// One solver's time on each query, if it has solved it.
+type Times = Vec<Option<f64>>;
 
 /// A query, and each solver's time if it has solved it.
 type Scored<'a> = (&'a Row, Pair<Option<f64>>);
@@ -62,14 +81,13 @@ fn choose_marker(verdict: Verdict) -> Option<(Shape, Ink)> {
     }
 }
 
-fn scale_times(compared: &Compared, scored: &[Scored<'_>]) -> Scale {
-    let times = scored.iter().flat_map(|(_, it)| [it.target, it.reference]).flatten();
-    Scale::logarithmic(times.map(|it| it.max(LEAST)).chain([compared.limit_seconds]))
+fn scale_times(times: &[Times], limit: f64) -> Scale {
+    Scale::logarithmic(times.iter().flatten().flatten().map(|it| it.max(LEAST)).chain([limit]))
 }
 
-fn draw_scatter(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
+fn draw_scatter(compared: &Compared, scored: &[Scored<'_>], times: &[Times]) -> Drawing {
     let limit = compared.limit_seconds;
-    let scale = scale_times(compared, scored);
+    let scale = scale_times(times, limit);
     let entry = |verdict: Verdict| {
         let marker = choose_marker(verdict).map(|(shape, ink)| Swatch::Marker(shape, ink));
         let swatch = marker.or((verdict == Verdict::Same).then_some(Swatch::Dot(Ink::Muted)))?;
@@ -107,19 +125,17 @@ fn draw_scatter(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
     chart.finish()
 }
 
-fn draw_cdf(compared: &Compared, scored: &[Scored<'_>]) -> Drawing {
-    let limit = compared.limit_seconds;
-    let x = Axis::new("CPU time [s]", scale_times(compared, scored));
+fn draw_cdf(solvers: &[String], times: &[Times], limit: f64) -> Drawing {
+    let x = Axis::new("CPU time [s]", scale_times(times, limit));
     let y = Axis::new("share solved", Scale { layout: Layout::Linear, low: 0.0, high: 1.0 });
-    let solvers = compared.scores.both().map(|it| &*it.solver).map(compared.make_path_remover());
-    let legend = [0, 1].map(|side| line_entry(side, &solvers[side]));
+    let legend: Vec<Entry> =
+        solvers.iter().zip(0..).map(|(it, side)| line_entry(side, it)).collect();
 
     let chart = Chart::new(WIDTH, &x, &y, &legend);
     chart.vertical(limit, "");
-    for side in [0, 1] {
-        let solved = scored.iter().filter_map(|(_, times)| *times.both()[side]);
-        let solved: Vec<f64> = solved.map(|it| it.max(LEAST).min(limit)).collect();
-        chart.line(&cdf_line(&cdf(&solved, scored.len()), x.scale.low, limit), arm_stroke(side));
+    for (side, times) in times.iter().enumerate() {
+        let solved: Vec<f64> = times.iter().flatten().map(|it| it.max(LEAST).min(limit)).collect();
+        chart.line(&cdf_line(&cdf(&solved, times.len()), x.scale.low, limit), arm_stroke(side));
     }
     chart.finish()
 }

@@ -37,6 +37,16 @@ pub fn symbols_under(script: &Script, roots: impl Iterator<Item = TermId>) -> Fx
     symbols
 }
 
+/// The same for one term, in a time that does not depend on the rest of the script. A symbol may
+/// come several times.
+pub fn list_symbols(script: &Script, root: TermId) -> Vec<Symbol> {
+    let mut symbols = Vec::new();
+    for term in script.terms.list_subterms(root) {
+        visit_symbols(script.terms.head(term), |name| symbols.push(name));
+    }
+    symbols
+}
+
 fn visit_symbols(head: Head, mut visit: impl FnMut(Symbol)) {
     match head {
         Head::Constant(name) | Head::Function(name) => visit(name),
@@ -165,7 +175,7 @@ pub fn drop_unused(script: &mut Script) {
 }
 
 /// The definitions that a command names which is kept as text, as in `(maximize cost)`.
-pub fn named_by_commands(script: &Script) -> impl Iterator<Item = &Definition> {
+pub(super) fn named_by_commands(script: &Script) -> impl Iterator<Item = &Definition> {
     let texts = script
         .commands
         .iter()

@@ -9,6 +9,8 @@ use std::ffi::OsString;
 use std::os::fd::{OwnedFd, RawFd};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::mpsc::Sender;
+use std::time::Instant;
 
 pub use demands::{SAFE_MODE, needs_expert_arrays};
 pub use same_file::is_same_file;
@@ -67,13 +69,17 @@ pub struct RunOptions {
     pub data_folder: Option<PathBuf>,
     /// How a limit ends the run, if not by `SIGKILL` at once ([`Command::graceful`]).
     pub graceful: Option<(super::process::Signal, std::time::Duration)>,
+    /// Receives each piece of standard output, with the time at which it arrived.
+    pub arrivals: Option<Sender<(Instant, Vec<u8>)>>,
 }
 
 impl RunOptions {
     /// The same for a second run; none if the first uses up descriptors.
     fn again(&self) -> Option<Self> {
-        (self.trace.is_none() && self.inherited.is_empty()).then(|| RunOptions {
+        let is_plain = self.trace.is_none() && self.inherited.is_empty() && self.arrivals.is_none();
+        is_plain.then(|| RunOptions {
             trace: None,
+            arrivals: None,
             inherited: Vec::new(),
             environment: self.environment.clone(),
             data_folder: self.data_folder.clone(),
@@ -193,6 +199,7 @@ impl Solver {
             environment,
             data_folder,
             graceful,
+            arrivals,
         } = options;
         let profile = &self.profile;
 
@@ -221,6 +228,10 @@ impl Solver {
         command.inherited.extend(inherited);
         command.clear_environment = true;
         command.graceful = graceful;
+        if let Some(arrivals) = arrivals {
+            let send = move |bytes: &[u8]| drop(arrivals.send((Instant::now(), bytes.to_vec())));
+            command.observer = Some(Box::new(send));
+        }
         command = command.env("LC_ALL", "C");
         if !self.libraries.is_empty() {
             command = command.env("LD_LIBRARY_PATH", super::provision::join(&self.libraries));
@@ -369,16 +380,21 @@ fn filled(arguments: &[String], placeholder: &str, value: &str) -> Vec<String> {
     arguments.iter().map(|argument| argument.replace(placeholder, value)).collect()
 }
 
-/// The script with `epilogue` after its last command, before an `(exit)` that would hide it.
+/// The script with `epilogue` at its end, before an `(exit)` that would hide it, and before a command
+/// that would make the solver forget its last query.
 fn with_epilogue(text: &str, epilogue: &str) -> String {
     if epilogue.is_empty() {
         return text.to_owned();
     }
-    let body = text.trim_end();
-    match body.strip_suffix("(exit)") {
-        Some(body) => format!("{body}\n{epilogue}\n(exit)\n"),
-        None => format!("{body}\n{epilogue}\n"),
-    }
+
+    let text = text.trim_end();
+    let end = text.strip_suffix("(exit)").unwrap_or(text).len();
+    let query = text.rfind("\n(check-sat").unwrap_or(end);
+    let forgetting = ["\n(pop", "\n(push", "\n(reset", "\n(assert"].into_iter();
+    let place = forgetting.filter_map(|it| Some(query + text[query..].find(it)? + 1)).min();
+
+    let (body, rest) = text.split_at(place.unwrap_or(end));
+    format!("{body}\n{epilogue}\n{rest}{}", if rest.is_empty() { "" } else { "\n" })
 }
 
 #[cfg(test)]
@@ -464,7 +480,9 @@ mod tests {
     }
 
     #[test]
-    fn an_epilogue_comes_before_a_final_exit() {
+    fn an_epilogue_comes_before_a_final_exit_or_pop() {
+        let popped = with_epilogue("(push 1)\n(check-sat)\n(get-model)\n(pop 1)\n", "(e)");
+        assert_eq!(popped, "(push 1)\n(check-sat)\n(get-model)\n\n(e)\n(pop 1)\n");
         assert_eq!(with_epilogue("(check-sat)\n(exit)\n", "(e)"), "(check-sat)\n\n(e)\n(exit)\n");
         assert_eq!(with_epilogue("(check-sat)", "(e)"), "(check-sat)\n(e)\n");
         assert_eq!(with_epilogue("(check-sat)", ""), "(check-sat)");

@@ -66,6 +66,8 @@ fn try_options(
         let changed = target.with_option(&option, halt);
         let builds = Pair { target: &changed, reference: target };
 
+        // An option's effect is only advice, and rates would take most of its time.
+        let rounds = Rounds { compares_rates: false, ..*rounds };
         let with_option = rounds.compare(builds, &|_| Ok(()), halt)?;
         if halt.is_set() {
             return Ok(Progress::Cut);

@@ -309,5 +309,7 @@ fn tabulate(compared: &Compared) -> Data {
         .store_some("check", |it| Some(&it.outcome.check.as_ref()?.reason))
         .store_some("cure", |it| Some(&it.cure.as_ref()?.option))
         .store("notes", |it| it.outcome.notes.join("; "))
+        .store_some("target_units", |it| it.outcome.runs.as_ref()?.target.sum_units())
+        .store_some("reference_units", |it| it.outcome.runs.as_ref()?.reference.sum_units())
         .finish()
 }

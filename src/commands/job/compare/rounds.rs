@@ -37,6 +37,7 @@ pub(super) struct Rounds<'a> {
     pub(super) helpers: &'a [InstalledProver],
     pub(super) pool: &'a rayon::ThreadPool,
     pub(super) console: &'a Console,
+    pub(super) compares_rates: bool,
 }
 
 /// What a round has made of one file.
@@ -113,8 +114,8 @@ impl Rounds<'_> {
         }
 
         let solvers = builds.map(|build| &build.prover as &dyn Prover);
-        let comparer =
-            Comparer { solvers, limit, judge: Judge::new(interrupt).with_log(&*log.runs) };
+        let judge = Judge::new(interrupt).with_log(&*log.runs);
+        let comparer = Comparer { solvers, limit, judge, compares_rates: self.compares_rates };
         let specs = self.request.solvers.both().map(Clone::clone);
         let reader = Reader::new(&specs, self.request.profiles.as_deref(), interrupt);
 
@@ -201,7 +202,7 @@ impl Rounds<'_> {
             return Ok(outcome);
         }
 
-        let Comparer { solvers, limit, judge } = *comparer;
+        let Comparer { solvers, limit, judge, .. } = *comparer;
         let helpers: Vec<&dyn Prover> = self.helpers.iter().map(|it| it as &dyn Prover).collect();
         let names: Vec<&str> = helpers.iter().map(|it| it.name()).collect();
         let identities = builds.both().map(|it| &it.identity);

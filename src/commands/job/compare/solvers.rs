@@ -19,7 +19,7 @@ use msf_support::digest::half_of;
 /// A smaller file is no solver, but starts one.
 const LEAST_SOLVER_BYTES: u64 = 1 << 20;
 /// A saved run is used only with this number. It rises when a run records more.
-const RUN_FORMAT: u8 = 2;
+const RUN_FORMAT: u8 = 3;
 
 #[derive(Debug)]
 pub(super) struct Build {
@@ -50,7 +50,7 @@ impl Build {
     }
 
     fn new(solver: Solver, interrupt: &Interrupt) -> Self {
-        let prover = InstalledProver::new(solver);
+        let prover = InstalledProver::new(solver).counting_units();
         let solver = prover.screening(interrupt).solver();
         let arguments = solver.command(Path::new(""), None).arguments;
 

@@ -89,6 +89,10 @@ pub(crate) struct Request {
     /// Keep the answer (sat or unsat) of the reference, or of the trusted solvers
     #[arg(long, help_heading = KEPT)]
     pub(crate) keep_status: bool,
+    /// Accept a script that is slow for any cause, and not only one with the input's curing option,
+    /// first bad release and hot function
+    #[arg(long, help_heading = KEPT)]
+    pub(crate) any_cause: bool,
     /// Keep set-logic
     #[arg(long, help_heading = KEPT)]
     pub(crate) keep_logic: bool,

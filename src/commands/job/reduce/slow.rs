@@ -15,7 +15,9 @@ use crate::defects::oracle::judge::{Judge, Symptom};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::Ended;
-use crate::defects::reduce::property::{Robustness, Slow, SlowSettings, not_quick, refusal};
+use crate::defects::reduce::property::{
+    Keeping, Robustness, Slow, SlowSettings, not_quick, refusal,
+};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::profile::SolverSpec;
@@ -146,7 +148,14 @@ impl Workshop<'_> {
         let symptom = if is_memory { Symptom::Memory } else { Symptom::NoAnswer };
         let property = self.property(target, reference, settings).showing(symptom);
         let dialect = args.dialect.unwrap_or(target.dialect());
-        let Some(reduction) = self.reduce(&property, dialect)? else {
+
+        let releases = self.find_releases(reference, target)?;
+        let cause = if is_memory || args.any_cause {
+            Vec::new()
+        } else {
+            self.keep_cause(&property, target, &releases)?
+        };
+        let Some(reduction) = self.reduce(&Keeping::new(&property, &cause), dialect)? else {
             bail!("{}{}", property.lack(self.script, self.interrupt)?, self.fault());
         };
         let status =

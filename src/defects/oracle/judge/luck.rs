@@ -29,6 +29,8 @@ pub(crate) enum Strength {
     Strict { better_limit: Duration },
     /// Fisher's exact test, on at least so many forms.
     Statistical { least_forms: u32 },
+    /// The same test, which ends after the first forms unless the worse solver has failed on more.
+    Rates,
 }
 
 impl Strength {
@@ -36,8 +38,12 @@ impl Strength {
         match self {
             Strength::Quick => 2,
             Strength::Strict { .. } => 3,
-            Strength::Statistical { .. } => STAGES[1],
+            Strength::Statistical { .. } | Strength::Rates => STAGES[1],
         }
+    }
+
+    fn is_statistical(self) -> bool {
+        self.most_forms() == STAGES[1]
     }
 }
 
@@ -74,6 +80,9 @@ pub(crate) struct Trial {
     /// `None` if the better solver's failure has settled the form.
     pub(crate) worse: Option<Run>,
     pub(crate) shows_difference: bool,
+    /// A crash or a refusal is no failure here.
+    has_worse_failed: bool,
+    has_better_failed: bool,
 }
 
 impl Trial {
@@ -88,15 +97,11 @@ impl Trial {
         run.says_nothing() || !(self.shows_difference || run.is_refused())
     }
 
-    fn has_worse_failed(&self) -> bool {
-        self.worse.as_ref().is_some_and(|run| failing(&run.timed, run.limit).is_some())
-    }
-
     /// Equal for trials in which both solvers made the same search. `None` if neither printed its
     /// work, as a run that we stop does not.
     fn identify_search(&self) -> Option<([Option<u64>; 2], [bool; 2])> {
         let work = [self.last_run().work, self.better.work];
-        (work != [None, None]).then(|| (work, [self.has_worse_failed(), self.better.is_solved()]))
+        (work != [None, None]).then_some((work, [self.has_worse_failed, self.has_better_failed]))
     }
 }
 
@@ -122,7 +127,7 @@ impl Judge<'_> {
         };
 
         // Most renamings and orders only repeat a search, which would make any result significant.
-        let skips_repeats = matches!(strength, Strength::Statistical { .. }) && !counts.are_seeds;
+        let skips_repeats = strength.is_statistical() && !counts.are_seeds;
         let mut scripts = Vec::new();
         let mut searches = HashSet::new();
         let mut try_if_new = |form: Form| -> Result<Option<Trial>> {
@@ -146,8 +151,8 @@ impl Judge<'_> {
         for number in 1..=strength.most_forms() {
             if let Some(trial) = try_if_new(Form::testing_luck(number, difference.target))? {
                 counts.forms += 1;
-                counts.target_fails += u32::from(trial.has_worse_failed());
-                counts.other_fails += u32::from(!trial.better.is_solved());
+                counts.target_fails += u32::from(trial.has_worse_failed);
+                counts.other_fails += u32::from(trial.has_better_failed);
                 trials.push(trial);
             } else {
                 counts.repeated += 1;
@@ -160,6 +165,11 @@ impl Judge<'_> {
                     let is_due = STAGES.contains(&number) && number >= least_forms.min(STAGES[1]);
                     counts.significant = is_due && counts.chance() < LEVEL;
                     counts.significant
+                }
+                Strength::Rates => {
+                    let is_due = STAGES.contains(&number);
+                    counts.significant = is_due && counts.chance() < LEVEL;
+                    counts.significant || (is_due && counts.target_fails <= counts.other_fails)
                 }
             };
             if is_settled {
@@ -176,9 +186,12 @@ impl Judge<'_> {
         strength: Strength,
     ) -> Result<Trial> {
         let &Difference { script, limit, succeeds, .. } = difference;
-        let run = |prover, limit| match strength {
-            Strength::Statistical { .. } => self.run_counting_work(prover, script, form, limit),
-            _ => run_whole(self, prover, script, form, limit),
+        let run = |prover, limit| {
+            if strength.is_statistical() {
+                self.run_counting_work(prover, script, form, limit)
+            } else {
+                run_whole(self, prover, script, form, limit)
+            }
         };
 
         let better = match strength {
@@ -192,8 +205,17 @@ impl Judge<'_> {
         };
         let worse = worse_limit.map(|limit| run(difference.worse, limit)).transpose()?;
 
-        let shows_difference = succeeds(&better) && !worse.as_ref().is_some_and(succeeds);
-        Ok(Trial { form, better, worse, shows_difference })
+        let fails = |run: &Run| {
+            !succeeds(run) && (run.is_solved() || failing(&run.timed, run.limit).is_some())
+        };
+        Ok(Trial {
+            form,
+            shows_difference: succeeds(&better) && !worse.as_ref().is_some_and(succeeds),
+            has_worse_failed: worse.as_ref().is_some_and(fails),
+            has_better_failed: !succeeds(&better),
+            better,
+            worse,
+        })
     }
 
     /// CVC4 and cvc5 do the same work on many forms, and their statistics show that.

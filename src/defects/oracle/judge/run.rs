@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::thresholds::MUCH_MEMORY;
 use crate::defects::oracle::optima::{Optimum, read_optima};
-use crate::defects::oracle::prover::{Question, Reply};
+use crate::defects::oracle::prover::{Question, Reply, UNITS};
 use crate::defects::oracle::queries::spread;
 use msf_solvers::evaluate::behaviour::work_in;
 use msf_solvers::evaluate::evaluation::Timed;
@@ -21,6 +21,9 @@ pub(crate) struct Run {
     pub(crate) command: String,
     /// The solver's count of its work, if the script asks for statistics.
     pub(super) work: Option<u64>,
+    /// The resource units that it had used after each query, if it was asked for them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) units: Vec<u64>,
     queries: usize,
     /// The lines of its output that are answers.
     said: String,
@@ -35,9 +38,11 @@ impl Run {
     pub(crate) fn new(question: &Question<'_>, reply: Reply) -> Self {
         let Reply { timed, command, output } = reply;
         let said: Vec<&str> = output.lines().filter(|line| Answer::said(line).is_some()).collect();
+        let read_units = |line: &str| line.strip_prefix(UNITS)?.strip_suffix(')')?.parse().ok();
 
         Run {
             timed,
+            units: output.lines().filter_map(read_units).collect(),
             limit: question.limit,
             optima: read_optima(question.script, &command, &output),
             refusal: None,
@@ -100,6 +105,6 @@ impl Run {
             self.queries <= 1 && !self.is_refused() && self.timed.peak_memory_bytes < MUCH_MEMORY;
         let wall_seconds = self.timed.wall_seconds * seconds / self.seconds();
         let timed = Timed { cpu_seconds: seconds, wall_seconds, ..as_timeout };
-        is_plain.then(|| Run { timed, limit, work: None, ..self.clone() })
+        is_plain.then(|| Run { timed, limit, work: None, units: Vec::new(), ..self.clone() })
     }
 }

@@ -4,10 +4,11 @@ use std::path::Path;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use super::{Form, ModelReply, OracleError, Prover, Question, Reply, Together, one_by_one};
+use super::{Form, ModelReply, OracleError, Prover, Question, Reply, Together, UNITS, one_by_one};
 use crate::defects::oracle::model::{asking_as, without_own_options};
 use crate::defects::oracle::refusal::name_command;
 use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::outline::find_commands;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::written;
@@ -25,12 +26,24 @@ pub(crate) struct InstalledProver {
     /// The same with a fork server, once somebody has asked for it; `None` inside if it can have
     /// none.
     served: OnceLock<Option<Arc<InstalledProver>>>,
+    /// The command that it gets after each query.
+    work_question: Option<&'static str>,
 }
 
 impl InstalledProver {
     /// Asks `solver`.
     pub(crate) fn new(solver: Solver) -> Self {
-        InstalledProver { name: solver.label(), solver, served: OnceLock::new() }
+        InstalledProver {
+            name: solver.label(),
+            solver,
+            served: OnceLock::new(),
+            work_question: None,
+        }
+    }
+
+    /// The same, whose output ends with its resource units after each query, if it counts any.
+    pub(crate) fn counting_units(self) -> Self {
+        InstalledProver { work_question: self.solver.work_question(), ..self }
     }
 
     /// The same, where these are messages of its crashes too, and outputs with those texts say
@@ -46,7 +59,12 @@ impl InstalledProver {
         let served = || {
             let solver = self.solver.for_screening(interrupt);
             solver.is_served().then(|| {
-                Arc::new(InstalledProver { served: None.into(), ..InstalledProver::new(solver) })
+                Arc::new(InstalledProver {
+                    solver,
+                    served: None.into(),
+                    name: self.name.clone(),
+                    ..*self
+                })
             })
         };
         self.served.get_or_init(served).as_deref().unwrap_or(self)
@@ -236,6 +254,9 @@ impl InstalledProver {
             RunOptions { seed, check_model, model, incremental, ..RunOptions::default() },
         );
         let text = match text {
+            Ok(text) if !model && let Some(question) = self.work_question => {
+                ask_after_queries(&text, question)
+            }
             Ok(text) => text,
             Err(answer) => {
                 let timed = Timed::new(answer, 0.0);
@@ -255,12 +276,30 @@ impl InstalledProver {
         if let Answer::Rejected(message) = &mut answer {
             *message = name_command(message, &text);
         }
+
+        // Readers of models and optima expect those right after an answer.
+        let (units, rest): (String, String) = output
+            .split_inclusive('\n')
+            .partition(|line| line.starts_with(UNITS) && line.ends_with('\n'));
         Ok(Reply {
             timed: Timed::of(self.solver.within_own_limit(answer, &text, &run), &run),
             command,
-            output,
+            output: if units.is_empty() { rest } else { format!("{}\n{units}", rest.trim_end()) },
         })
     }
+}
+
+fn ask_after_queries(text: &str, question: &str) -> String {
+    let commands = find_commands(text).into_iter();
+    let queries = commands.filter(|it| it.name.is_some_and(|name| name.starts_with("check-sat")));
+
+    let mut asked = String::new();
+    let mut start = 0;
+    for end in queries.map(|it| it.bytes.end) {
+        asked.extend([&text[start..end], "\n", question]);
+        start = end;
+    }
+    asked + &text[start..]
 }
 
 /// The words of a solver's error message, without the place, which differs between scripts.

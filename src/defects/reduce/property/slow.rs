@@ -172,8 +172,7 @@ impl<'a> Slow<'a> {
     }
 
     pub(crate) fn judge_for<'b>(&'b self, rigour: Rigour, interrupt: &'b Interrupt) -> Judge<'b> {
-        let judge = Judge::new(interrupt).with_log(self.log).with_meter(self.meter, self.target);
-        if rigour == Rigour::Look { judge.with_fork_servers() } else { judge }
+        rigour.judge(Judge::new(interrupt).with_log(self.log).with_meter(self.meter, self.target))
     }
 
     fn fails(&self, target: &Timed, reference: &Timed, limit: Duration) -> bool {

@@ -42,7 +42,9 @@ impl Analysis<'_> {
                 continue;
             }
 
-            let target = self.solvers.target_with(&arguments);
+            let Some(target) = self.solvers.target().with_options(&arguments.join(" ")) else {
+                break;
+            };
             let answer = self.run(target.as_ref(), baseline.script, baseline.trial_limit)?.answer;
             if !matches!(answer, Answer::Timeout | Answer::Unknown(_)) {
                 let (first, second) = set.split_at(set.len() / 2);
@@ -98,7 +100,7 @@ impl Analysis<'_> {
     /// Whether the option makes the target give the reference's answer, on the script and on each
     /// form that the reference answers. An option that only acts like another seed fails on some.
     fn is_cure(&self, option: &str, baseline: &Baseline<'_>) -> Result<bool> {
-        let target = self.solvers.target_with(&option.split(' ').collect::<Vec<_>>());
+        let Some(target) = self.solvers.target().with_options(option) else { return Ok(false) };
         let answers = |prover, form| -> Result<bool> {
             let run = self.judge().run_form(prover, baseline.script, form, baseline.trial_limit)?;
             Ok(run.timed.answer == baseline.run.answer)

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::onset::Scan;
 use super::{Analysis, Finding, Result};
-use crate::defects::explain::Component;
+use crate::defects::explain::{Component, LONGEST_SAMPLE};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::thresholds::SHORTEST_RUN;
 use crate::defects::oracle::judge::{Difference, Source, Strength, Symptom};
@@ -18,9 +18,6 @@ use crate::defects::store::signature::Pairing;
 use crate::defects::store::{Dismissal, Entry, Fact};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
-
-/// The target is usually sampled for this long, unless the limit is shorter or a trial is longer.
-const LONGEST_SAMPLE: Duration = Duration::from_secs(1);
 
 /// A script with the reference's quick run on it, which all other runs are compared with.
 pub(super) struct Baseline<'a> {

@@ -6,7 +6,7 @@ use crate::defects::known::{Numbers, neutralised};
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::queries::stuck_query;
-use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
+use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
 use crate::defects::store::masking::{masked, pieces, with_assertions};
 use crate::defects::store::operators::is_specific;
 use crate::defects::store::signature::{Pairing, Signature};
@@ -76,7 +76,15 @@ impl Analysis<'_> {
             Err(why) => return Ok(why.into()),
         };
 
-        let mut narrowed = self.find_required_parts(&script, &quick)?;
+        // Without its patterns, a query is often slow for another cause.
+        let query = self.find_query(entry)?;
+        let cause = self.keep_cause(entry, query.as_ref())?;
+        let script = match &query {
+            Some(query) if *query != script && !self.has_cause(&script, &cause)? => query.clone(),
+            _ => script,
+        };
+
+        let mut narrowed = self.find_required_parts(&script, &quick, &cause)?;
         let is_doubtful = narrowed.script != script
             && narrowed.signature.rewrites.operators.len() != 1
             && careful.look() > quick.look();
@@ -84,15 +92,24 @@ impl Analysis<'_> {
             if let Some(why) = self.find_dismissal(entry, &careful, &script)? {
                 return Ok(why.into());
             }
-            narrowed = self.find_required_parts(&script, &careful)?;
+            narrowed = self.find_required_parts(&script, &careful, &cause)?;
         }
 
         // A defect lists an unreduced script as it was found, so the diagnosis of that still holds.
-        let Narrowed { script, mut signature, parts } = narrowed;
+        let Narrowed { mut script, mut signature, parts } = narrowed;
         if let Some(diagnosis) = entry.diagnosis() {
             signature.set_diagnosis(diagnosis.clone());
             signature.onset = entry.signature().and_then(|it| it.onset.clone());
         }
+
+        if let Some(query) = query {
+            self.diagnose_query(&query, &mut signature)?;
+            // The normal form writes out what the query shares.
+            if self.setting.text(&query).len() < self.setting.text(&script).len() {
+                script = query;
+            }
+        }
+
         let form = Form { script: Stored(script), signature: Some(signature) };
         Ok(Finding { fact: Fact::Narrowed(Box::new(form)), parts })
     }
@@ -140,10 +157,26 @@ impl Analysis<'_> {
         Ok(script)
     }
 
-    fn find_required_parts(&self, script: &Script, slow: &Slow<'_>) -> Result<Narrowed> {
-        let is_slow = &|script: &Script| self.looks_slow(slow, script);
-        let assertions = split_assertions(&drop_unneeded_commands(script, is_slow)?, is_slow)?;
-        let operators = split_operators(&assertions.needed, is_slow)?;
+    fn find_required_parts(
+        &self,
+        script: &Script,
+        slow: &Slow<'_>,
+        cause: &[Condition<'_>],
+    ) -> Result<Narrowed> {
+        let keeping = Keeping::new(slow, cause);
+        let is_slow = &|script: &Script| self.looks_slow(&keeping, script);
+
+        // A condition that was lost is tested at each step of the next round.
+        let mut rounds = 0..cause.len();
+        let (assertions, operators) = loop {
+            let assertions = split_assertions(&drop_unneeded_commands(script, is_slow)?, is_slow)?;
+            let operators = split_operators(&assertions.needed, is_slow)?;
+
+            let is_last = rounds.next().is_none() || operators.needed == *script;
+            if is_last || self.has_cause(&operators.needed, cause)? {
+                break (assertions, operators);
+            }
+        };
 
         let mut parts = self.keep_slow(assertions.rest.clone())?;
         // Assertions that have nothing to do with a second cause may make the rest hard for the

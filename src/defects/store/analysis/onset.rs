@@ -2,6 +2,7 @@
 
 use super::diagnosis::Baseline;
 use super::{Analysis, Result};
+use crate::defects::oracle::judge::thresholds::slower_than;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::Onset;
 use msf_solvers::evaluate::runtime::ran_out;
@@ -20,7 +21,14 @@ impl Analysis<'_> {
     /// The onset of a script that the reference answers; `None` if no release between the two
     /// solvers is set up.
     pub(super) fn find_onset(&self, baseline: &Baseline<'_>, scan: Scan) -> Result<Option<Onset>> {
-        let limit = baseline.trial_limit;
+        // A user is told that the release is slower, so it must be as much slower as in `compare`.
+        // A growth defect has its own limit.
+        let limit = if self.thresholds.is_users() && self.fit.least_trial.is_zero() {
+            slower_than(baseline.run.cpu_seconds).min(self.thresholds.limit)
+        } else {
+            baseline.trial_limit
+        };
+
         let releases = self.solvers.releases();
         if releases.is_empty() {
             return Ok(None);

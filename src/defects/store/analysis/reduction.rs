@@ -5,11 +5,12 @@ use std::time::Duration;
 
 use super::narrowing::drop_unneeded_commands;
 use super::onset::Scan;
-use super::{Analysis, Result, SAMPLED};
+use super::query::restore_diagnosis;
+use super::{Analysis, Finding, Result, SAMPLED};
 use crate::defects::explain::stacks::Shares;
 use crate::defects::known::{Modulo, Pattern};
 use crate::defects::reduce::concatenations::flattened;
-use crate::defects::reduce::property::{Judgement, Property, Rigour, Slow};
+use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
 use crate::defects::reduce::{Ended, Reduction, reduce};
 use crate::defects::store::operators::{Operators, has_named};
 use crate::defects::store::signature::{Pairing, Signature};
@@ -31,52 +32,79 @@ const SMALL_BYTES_OF_CHANGE: usize = 1000;
 struct Attempt {
     reduction: Reduction,
     ended_early: bool,
+    /// A script on the way that was slow for another cause.
+    stray: Option<Script>,
 }
 
 impl Analysis<'_> {
     /// Reduces a candidate, or dismisses it. After an interrupt the fact is a narrowed form, from
     /// which the next reduction goes on. A script that cannot be reduced further gets no fact.
-    pub(in crate::defects::store) fn reduce(&self, entry: &Entry) -> Result<Option<Fact>> {
-        let mut analysis = self.fit_limits(entry.script())?;
-        let mut attempt = analysis.run_reducer(entry.script(), entry)?;
+    pub(in crate::defects::store) fn reduce(&self, entry: &Entry) -> Result<Option<Finding>> {
+        let is_first = entry.reduced.is_none();
+        let query = self.find_query(entry)?;
+        let with_cause = query.as_ref().map(|query| if is_first { query } else { entry.script() });
+
+        let mut analysis = self.fit_limits(with_cause.unwrap_or(entry.script()))?;
+        let cause = &analysis.keep_cause(entry, with_cause)?;
+        // An interrupt leaves a script of which only a look has shown the cause.
+        let start = match with_cause {
+            Some(query) if query != entry.script() && !self.has_cause(entry.script(), cause)? => {
+                query
+            }
+            _ => entry.script(),
+        };
+        let mut attempt = analysis.run_reducer(start, entry, cause)?;
 
         // Narrowing relies on quick checks. If they have misled it, the whole script is reduced,
         // for which the reference may need longer.
-        if attempt.is_err()
-            && entry.reduced.is_none()
-            && entry.found.script.0.compacted() != entry.script().compacted()
-        {
+        if attempt.is_err() && is_first && entry.found.script.0 != *start {
             analysis = self.fit_limits(&self.cut_to_stuck_query(entry)?)?;
-            attempt = analysis.reduce_whole(entry)?;
+            attempt = analysis.reduce_whole(entry, cause)?;
         }
 
         match attempt {
-            Ok(attempt) => analysis.conclude(entry, attempt).map(Some),
-            Err(_) if entry.reduced.is_some() => Ok(None),
+            Ok(mut attempt) => {
+                // Each stray needs a reduction too, so a query gets one, and that gets none.
+                let stray =
+                    attempt.stray.take().filter(|_| is_first && entry.found.part_of.is_none());
+                let fact = analysis.conclude(entry, attempt, query.map(|_| &cause[..]))?;
+                Ok(Some(Finding { fact, parts: stray.into_iter().collect() }))
+            }
+            Err(_) if !is_first => Ok(None),
             Err(why) => {
                 let dismissed = Fact::Dismissed(why);
                 let other = analysis.try_other_symptoms(entry, &dismissed)?;
-                Ok(Some(other.map_or(dismissed, |finding| finding.fact)))
+                Ok(Some(other.map_or(dismissed, |finding| finding.fact).into()))
             }
         }
     }
 
-    fn reduce_whole(&self, entry: &Entry) -> Result<Result<Attempt, Dismissal>> {
+    fn reduce_whole(
+        &self,
+        entry: &Entry,
+        cause: &[Condition<'_>],
+    ) -> Result<Result<Attempt, Dismissal>> {
         // The normal form may be quick too, and the reducer tries it by itself.
         let whole = self.cut_to_stuck_query(entry)?;
         if self.thresholds.is_users() && !self.known.iter().any(|it| it.occurs(&whole)) {
-            return self.run_reducer(&whole, entry);
+            return self.run_reducer(&whole, entry, cause);
         }
 
         match self.normalise(entry, &self.quick_property()?)? {
-            Ok(normal) => self.run_reducer(&normal, entry),
+            Ok(normal) => self.run_reducer(&normal, entry, cause),
             Err(why) => Ok(Err(why)),
         }
     }
 
-    fn conclude(&self, entry: &Entry, attempt: Attempt) -> Result<Fact> {
+    /// `cause` is that of a user's query.
+    fn conclude(
+        &self,
+        entry: &Entry,
+        attempt: Attempt,
+        cause: Option<&[Condition<'_>]>,
+    ) -> Result<Fact> {
         let Reduction { script, ended, unsure, nearest, .. } = attempt.reduction;
-        let described = self.describe_reduced(&script);
+        let described = self.describe_reduced(&script, cause.unwrap_or_default());
         if self.work.interrupt.is_set() {
             let script = Stored(unsure.map_or(script, |(reached, _)| reached));
             let form = Form { script, signature: entry.signature().cloned() };
@@ -84,8 +112,10 @@ impl Analysis<'_> {
         }
 
         let (mut form, stacks) = described?;
-        if let Some(signature) = &mut form.signature {
-            keep_grouping(entry, signature);
+        match &mut form.signature {
+            Some(signature) if cause.is_some() => restore_diagnosis(entry, signature),
+            Some(signature) => keep_grouping(entry, signature),
+            None => {}
         }
 
         Ok(Fact::Reduced(Box::new(Reduced {
@@ -99,8 +129,13 @@ impl Analysis<'_> {
     }
 
     /// Measures what a reduced script is grouped by.
-    pub(super) fn describe_reduced(&self, script: &Script) -> Result<(Form, Shares)> {
-        let slow = self.quick_property()?;
+    pub(super) fn describe_reduced(
+        &self,
+        script: &Script,
+        cause: &[Condition<'_>],
+    ) -> Result<(Form, Shares)> {
+        let quick = self.quick_property()?;
+        let slow = Keeping::new(&quick, cause);
         let looks_slow = |script: &Script| self.looks_slow(&slow, script);
         let is_slow = |script: &Script| -> Result<bool> {
             Ok(looks_slow(script)?
@@ -122,7 +157,7 @@ impl Analysis<'_> {
         let mut signature = self.measure_signature(&script, missing)?;
         let mut shares = Shares::new();
         if self.pairing == Pairing::Releases {
-            // The candidate's diagnosis is not kept: a reduction can slip to another change.
+            // A search's candidate may have slipped to another change.
             let diagnosed = self.diagnose_slow_script(&script, Scan::All, None)?;
             signature.onset = diagnosed.onset;
             if let Some(diagnosis) = diagnosed.diagnosis {
@@ -139,7 +174,12 @@ impl Analysis<'_> {
         Ok((Form { script: Stored(script), signature: Some(signature) }, shares))
     }
 
-    fn run_reducer(&self, script: &Script, entry: &Entry) -> Result<Result<Attempt, Dismissal>> {
+    fn run_reducer(
+        &self,
+        script: &Script,
+        entry: &Entry,
+        cause: &[Condition<'_>],
+    ) -> Result<Result<Attempt, Dismissal>> {
         // Screening's last step, which found a search's candidate, is shorter than the limit.
         let is_untested = entry.reduced.is_none() && entry.found.bred_as.is_some();
         if is_untested && self.target_answers(script, self.thresholds.limit)? {
@@ -147,7 +187,8 @@ impl Analysis<'_> {
         }
 
         let same_cause = SameCause::new(self, script, entry)?;
-        let property = Modulo { property: &same_cause, known: self.known };
+        let keeping = Keeping::new(&same_cause, cause);
+        let property = Modulo { property: &keeping, known: self.known };
         let script = self.flatten(script, &property)?;
 
         let small_bytes = self.size_to_end_early(entry);
@@ -159,7 +200,7 @@ impl Analysis<'_> {
         let plan = self.plan(&is_over);
         if let Some(reduction) = reduce(&script, &property, &plan, &on_best, self.work.interrupt)? {
             let ended_early = same_cause.ended_early.load(Ordering::Relaxed);
-            return Ok(Ok(Attempt { reduction, ended_early }));
+            return Ok(Ok(Attempt { reduction, ended_early, stray: keeping.take_stray() }));
         }
 
         Ok(Err(match self.known.iter().find(|pattern| pattern.occurs(&script)) {

@@ -139,18 +139,47 @@ fn narrowing_keeps_one_cause_and_gives_the_other_as_a_part() {
 }
 
 #[test]
-fn a_reduced_script_has_its_own_diagnosis() {
+fn a_reduced_script_of_a_search_has_its_own_diagnosis() {
     let solvers = Releases::new(|it| {
         let since = if it.text.contains("bvmul") { 2 } else { 4 };
         slow_if(it.release >= since && it.text.contains("str.at"))
     });
     let found = candidate(&format!("(or (= (bvmul v v) v) {AT})"));
 
-    let fact = solvers.analyse(|it| it.reduce(&found));
+    let fact = solvers.analyse(|it| it.reduce(&found)).map(|it| it.fact);
     let Some(Fact::Reduced(reduced)) = fact else { panic!("{fact:?}") };
     assert!(!reduced.unfinished && !reduced.ended_early);
     let diagnosis = reduced.form.signature.and_then(|it| it.diagnosis).expect("a diagnosis");
     assert_eq!(diagnosis.first_bad, "4.0");
+}
+
+#[test]
+fn a_users_query_keeps_its_release_and_its_cure_and_another_defect_becomes_a_part() {
+    let by_release: Rule = |it| {
+        let since = if it.text.contains("bvmul") { 2 } else { 4 };
+        slow_if(it.release >= since && it.text.contains("str.at"))
+    };
+    let by_cure: Rule = |it| {
+        let is_cured = it.has("old") && it.text.contains("bvmul");
+        slow_if(it.release == 4 && it.text.contains("str.at") && !is_cured)
+    };
+
+    for rule in [by_release, by_cure] {
+        let solvers = Releases::new(rule);
+        let mut entry = candidate(&format!("(or (= (bvmul v v) v) {AT}))(assert (> n 0)"));
+        entry.apply(solvers.analyse(|it| as_users(it).attribute(&entry)).fact);
+        let of_query = entry.diagnosis().cloned().expect("a diagnosis");
+
+        entry.apply(solvers.analyse(|it| as_users(it).narrow(&entry)).fact);
+        let reduced = solvers.analyse(|it| as_users(it).reduce(&entry)).expect("a reduction");
+        entry.apply(reduced.fact);
+
+        assert!(
+            entry.script().print().contains("bvmul") && entry.script().assertions().count() == 1
+        );
+        assert_eq!(entry.diagnosis(), Some(&of_query));
+        assert!(matches!(&reduced.parts[..], [other] if !other.print().contains("bvmul")));
+    }
 }
 
 #[test]
@@ -163,7 +192,7 @@ fn a_reduced_script_contains_the_rewrite_that_it_is_named_after() {
         _ => [term, term],
     };
 
-    let (form, _) = solvers.analyse(|it| it.describe_reduced(&script(AT)));
+    let (form, _) = solvers.analyse(|it| it.describe_reduced(&script(AT), &[]));
     assert!(form.signature.expect("a signature").rewrites.operators.iter().eq(["str.substr"]));
     assert!(has_named(&form.script.0, "str.substr"));
 }
@@ -178,8 +207,9 @@ fn a_script_on_which_the_target_gives_up_late_is_not_lost() {
         }
     });
 
-    let fact =
-        solvers.analyse(|it| Analysis { symptom: Symptom::GivesUp, ..it }.reduce(&candidate(AT)));
+    let fact = solvers
+        .analyse(|it| Analysis { symptom: Symptom::GivesUp, ..it }.reduce(&candidate(AT)))
+        .map(|it| it.fact);
     assert!(matches!(fact, Some(Fact::Reduced(_))), "{fact:?}");
 }
 
@@ -207,7 +237,7 @@ fn a_script_is_reduced_whole_if_narrowing_has_dropped_an_option_that_it_needs() 
     entry.apply(solvers.analyse(|it| it.narrow(&entry)).fact);
     assert!(entry.signature().expect("a signature").needs.is_empty());
 
-    let fact = solvers.analyse(|it| it.reduce(&entry));
+    let fact = solvers.analyse(|it| it.reduce(&entry)).map(|it| it.fact);
     assert!(matches!(fact, Some(Fact::Reduced(_))), "{fact:?}");
 }
 
@@ -217,7 +247,7 @@ fn a_reduced_script_of_an_older_store_stays_grouped_by_its_operators() {
     let mut entry = candidate(AT);
     entry.apply(Fact::Reduced(Box::new(Reduced::imported(script(AT)))));
 
-    entry.apply(solvers.analyse(|it| it.reduce(&entry)).expect("a reduction"));
+    entry.apply(solvers.analyse(|it| it.reduce(&entry)).expect("a reduction").fact);
     assert_eq!(entry.diagnosis(), None);
 }
 
@@ -231,7 +261,7 @@ fn a_users_unsat_stays_unsat() {
     let mut entry = candidate(&format!("{AT})(assert (> n 0))(assert {NUMBER}"));
 
     entry.apply(solvers.analyse(|it| as_users(it).narrow(&entry)).fact);
-    entry.apply(solvers.analyse(|it| as_users(it).reduce(&entry)).expect("a reduction"));
+    entry.apply(solvers.analyse(|it| as_users(it).reduce(&entry)).expect("a reduction").fact);
     assert!(entry.tokens < entry.found.script.0.tokens());
     assert!(has_named(entry.script(), "str.from_int"));
 }

@@ -69,12 +69,6 @@ impl SolverAccess for Session {
         &self.target
     }
 
-    fn target_with(&self, arguments: &[&str]) -> Box<dyn Prover> {
-        let mut solver = self.target.solver().clone();
-        solver.spec.options.extend(arguments.iter().map(|&it| it.to_owned()));
-        Box::new(InstalledProver::new(solver))
-    }
-
     fn reference(&self) -> &dyn Prover {
         self.references.named(self.references.name()).prover()
     }

@@ -1,15 +1,19 @@
 //! What makes a report better: stacks, other forms, other versions and hot lines.
 
+use std::path::Path;
+
 use super::Session;
 use crate::defects::explain::explainer::Explainer;
-use crate::defects::explain::{Location, WhereTime, variants};
+use crate::defects::explain::{Advice, LONGEST_SAMPLE, Location, Query, WhereTime, variants};
 use crate::defects::matrix::{Matrix, Measure, Subject, Verdict};
 use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::analysis::SAMPLED;
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::Explained;
 use crate::defects::store::examine::{Error, Work};
+use msf_smt::text::log::find_origin;
 use msf_solvers::solver::installed::Solver;
 
 impl Session {
@@ -30,6 +34,22 @@ impl Session {
         if let Some(signature) = entry.signature().filter(|it| !it.rewrites.is_empty()) {
             location.rewrites =
                 self.analysis(work).show_rewrites(script, &signature.rewrites.operators)?;
+        }
+
+        let found = &entry.found;
+        if self.has_users_scripts && found.bred_as.is_none() && found.part_of.is_none() {
+            let limit = self.thresholds(work).limit;
+            let query = Query {
+                script: &found.script.0,
+                text: &found.text,
+                start: find_origin(Path::new(&found.path)).1,
+                target: &self.target,
+                limit,
+                quick_limit: limit.min(LONGEST_SAMPLE.max(clearly_within(limit))),
+                meter,
+                judge: self.judge(work),
+            };
+            location.advice = Some(Advice::of(&query, None)?);
         }
         Ok(location)
     }

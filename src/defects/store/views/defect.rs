@@ -192,6 +192,7 @@ fn member(store: &Store, id: usize) -> Member {
     Member {
         name: entry.found.name.clone(),
         path: entry.found.path.clone(),
+        is_part: entry.found.part_of.is_some(),
         found: Size::of(&whole.script.0, setting.dialect),
         reduced: reduced.map(|script| Size::of(script, setting.dialect)),
         unfinished: entry.is_partly_reduced(),

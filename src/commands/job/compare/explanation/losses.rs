@@ -83,8 +83,9 @@ pub(super) fn triage(
     folder.log.save()?;
 
     for defect in &list.defects {
-        let members =
-            losses.iter_mut().filter(|row| defect.members.iter().any(|it| it.path == row.path));
+        // What holds for a part of a query need not hold for the query.
+        let wholes = || defect.members.iter().filter(|it| !it.is_part);
+        let members = losses.iter_mut().filter(|row| wholes().any(|it| it.path == row.path));
         members.for_each(|row| row.change = row.change.or(Some(defect.number)));
     }
     let names = script_files_of(&triage.inputs)?.into_iter().map(|it| it.name);
@@ -146,6 +147,7 @@ fn describe(defect: &DefectReport, losses: &[&mut Row]) -> Change {
         number: *number,
         cause: cause.headline(),
         function: cause.function.clone(),
+        advice: defect.advise(),
         queries: members.map(|row| row.name.clone()).collect(),
         example: defect.script.clone(),
         public_example: defect.public_script().unwrap_or_default().to_owned(),

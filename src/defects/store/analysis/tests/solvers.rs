@@ -62,6 +62,11 @@ impl Prover for Release {
         Dialect::SmtLib26
     }
 
+    fn with_options(&self, options: &str) -> Option<Box<dyn Prover>> {
+        let arguments = options.split(' ').map(str::to_owned).collect();
+        Some(Box::new(Release { name: format!("z3 {options}"), arguments, ..self.clone() }))
+    }
+
     fn ask(&self, question: &Question<'_>, _: &Interrupt) -> Result<Reply> {
         let text = question.script.print_as(self.dialect());
         let mut answer = (self.rule)(&Call {
@@ -158,12 +163,6 @@ impl Releases {
 impl SolverAccess for Releases {
     fn target(&self) -> &dyn Prover {
         &self.all[3]
-    }
-
-    fn target_with(&self, arguments: &[&str]) -> Box<dyn Prover> {
-        let name = format!("z3 {}", arguments.join(" "));
-        let arguments = arguments.iter().map(|&it| it.to_owned()).collect();
-        Box::new(Release { name, arguments, ..self.all[3].clone() })
     }
 
     fn reference(&self) -> &dyn Prover {

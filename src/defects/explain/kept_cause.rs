@@ -1,0 +1,117 @@
+//! What tells a query's cause from others, as conditions for its reduction: the option that cures
+//! it, the release with which it began, and the place in which the target is stuck.
+
+use std::time::Duration;
+
+use super::component::Component;
+use super::location::LEAST_SAMPLES;
+use super::stacks::Stacks;
+use crate::defects::oracle::OracleError;
+use crate::defects::oracle::candidate::failing;
+use crate::defects::oracle::judge::Judge;
+use crate::defects::oracle::judge::thresholds::slower_than;
+use crate::defects::oracle::procedures::other_procedures;
+use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::theory::Theory;
+use crate::defects::reduce::property::Condition;
+use msf_smt::smtlib::script::Script;
+
+/// The target is sampled for this long, unless the limit is shorter or a trial is longer.
+pub(crate) const LONGEST_SAMPLE: Duration = Duration::from_secs(1);
+
+type Result<T> = std::result::Result<T, OracleError>;
+
+pub(crate) struct KeptCause<'a> {
+    pub(crate) conditions: Vec<Condition<'a>>,
+    /// Each condition in words.
+    pub(crate) clauses: Vec<String>,
+    judge: Judge<'a>,
+    /// CPU time of a run with another option or release.
+    trial_limit: Duration,
+    sample_limit: Duration,
+}
+
+impl<'a> KeptCause<'a> {
+    /// A cause without conditions, for a query that the reference answers in so many seconds.
+    pub(crate) fn new(reference_seconds: f64, limit: Duration, judge: Judge<'a>) -> Self {
+        let trial_limit = slower_than(reference_seconds).min(limit);
+        let sample_limit = LONGEST_SAMPLE.max(trial_limit).min(limit);
+        KeptCause { conditions: Vec::new(), clauses: Vec::new(), judge, trial_limit, sample_limit }
+    }
+
+    /// Keeps the first option with which the target answers: the `known` one, or another procedure.
+    pub(crate) fn keep_cure(
+        &mut self,
+        query: &Script,
+        target: &dyn Prover,
+        known: Option<&str>,
+    ) -> Result<()> {
+        let others = other_procedures(target.family(), Theory::of(query));
+
+        for option in known.into_iter().chain(others) {
+            let Some(cured) = target.with_options(option) else { break };
+            let cured: Box<dyn Prover + 'a> = cured;
+
+            let run = self.judge.run(&*cured, query, self.trial_limit)?;
+            if run.is_solved() {
+                self.conditions.push(Condition::of_answer(cured, &run, self.judge));
+                self.clauses.push(format!("{option} cures it"));
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Keeps the last release that answers, and the next one. `releases` lie between the reference
+    /// and the target, the oldest first.
+    pub(crate) fn keep_release(
+        &mut self,
+        query: &Script,
+        releases: &[&'a dyn Prover],
+    ) -> Result<()> {
+        let KeptCause { judge, trial_limit, .. } = *self;
+        let mut first_bad = None;
+
+        for &release in releases.iter().rev() {
+            let run = judge.run(release, query, trial_limit)?;
+            if run.is_solved() {
+                self.conditions.push(Condition::of_answer(release, &run, judge));
+                self.clauses.push(format!("{} answers it", release.name()));
+                break;
+            } else if failing(&run.timed, trial_limit).is_some() {
+                first_bad = Some(release);
+            }
+        }
+
+        let Some(release) = first_bad else { return Ok(()) };
+        self.clauses.push(format!("{} is slow on it", release.name()));
+        self.conditions.push(Condition::new(move |script, rigour| {
+            let run = rigour.judge(judge).run(release, script, trial_limit)?;
+            Ok(failing(&run.timed, trial_limit).is_some())
+        }));
+        Ok(())
+    }
+
+    /// Keeps the component, and half of the looping function's share. `sample` gives the target's
+    /// stacks within a limit.
+    pub(crate) fn keep_place(
+        &mut self,
+        query: &Script,
+        sample: impl Fn(&Script, Duration) -> Result<Stacks> + Sync + 'a,
+    ) -> Result<()> {
+        let limit = self.sample_limit;
+        let stacks = sample(query, limit)?;
+        let function = stacks.looping_function().filter(|_| stacks.samples() >= LEAST_SAMPLES);
+        let Some(function) = function.map(str::to_owned) else { return Ok(()) };
+
+        let least_share = stacks.share(&function) / 2.0;
+        let component = Component::stuck_in(&stacks);
+
+        self.clauses.push(format!("the target is stuck in {function}"));
+        self.conditions.push(Condition::new(move |script, _| {
+            let stacks = sample(script, limit)?;
+            Ok(stacks.share(&function) >= least_share && Component::stuck_in(&stacks) == component)
+        }));
+        Ok(())
+    }
+}

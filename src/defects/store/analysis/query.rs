@@ -1,0 +1,94 @@
+//! A user's query keeps its cause. Its report speaks of the query, so a smaller script counts only
+//! while the query's cure, release and place hold for it too.
+
+use super::onset::Scan;
+use super::{Analysis, Result};
+use crate::defects::explain::KeptCause;
+use crate::defects::reduce::property::{Condition, Keeping, Rigour};
+use crate::defects::reports::Robustness;
+use crate::defects::store::Entry;
+use crate::defects::store::signature::{Pairing, Signature};
+use msf_smt::smtlib::script::Script;
+
+impl<'a> Analysis<'a> {
+    /// A user's script up to its slow query. `None` if the report is about something else: any
+    /// defect in a search's script, or one beside a known pattern.
+    pub(super) fn find_query(&self, entry: &Entry) -> Result<Option<Script>> {
+        if !self.thresholds.is_users() || entry.found.is_known() || entry.found.bred_as.is_some() {
+            return Ok(None);
+        }
+
+        let query = self.cut_to_stuck_query(entry)?;
+        Ok(Some(query).filter(|query| !self.known.iter().any(|it| it.occurs(query))))
+    }
+
+    /// The conditions that keep the cause of a query, or of a form of it that has kept it.
+    pub(super) fn keep_cause(
+        self,
+        entry: &Entry,
+        query: Option<&Script>,
+    ) -> Result<Vec<Condition<'a>>> {
+        // Two builds differ in so few functions that a reduction seldom meets a second change.
+        let Some(query) = query.filter(|_| self.pairing != Pairing::Builds) else {
+            return Ok(Vec::new());
+        };
+        let Analysis { solvers, work, .. } = self;
+
+        let seconds = if self.setting.conditions.has_reference() {
+            self.run(solvers.any_reference(), query, self.reference_limit())?.cpu_seconds
+        } else {
+            0.0
+        };
+        let mut cause = KeptCause::new(seconds, self.thresholds.limit, self.judge());
+
+        // Any option or release may cure a script that any seed cures.
+        let diagnosis = entry.diagnosis();
+        if diagnosis.is_none_or(|it| it.robustness != Robustness::Luck) {
+            let cure = diagnosis.and_then(|it| Some(it.cure.as_ref()?.argument.as_str()));
+            cause.keep_cure(query, solvers.target(), cure)?;
+            cause.keep_release(query, &solvers.releases())?;
+        }
+
+        // A script that lacks a rewrite is stuck wherever its context is costly.
+        if self.symptom.is_of_time() && entry.signature().is_none_or(|it| it.rewrites.is_empty()) {
+            cause.keep_place(query, move |script, limit| {
+                Ok(solvers.sample_target(script, limit, work)?.stacks.unwrap_or_default())
+            })?;
+        }
+        Ok(cause.conditions)
+    }
+
+    pub(super) fn has_cause(&self, script: &Script, cause: &[Condition<'_>]) -> Result<bool> {
+        Keeping::new(&self.slow(), cause).meets_conditions(script, Rigour::Whole)
+    }
+
+    /// Gives the signature of a narrowed form the diagnosis of its query, unless it has that.
+    pub(super) fn diagnose_query(&self, query: &Script, signature: &mut Signature) -> Result<()> {
+        if self.pairing != Pairing::Releases || signature.diagnosis.is_some() {
+            return Ok(());
+        }
+
+        let diagnosed = self.diagnose_slow_script(query, Scan::ToLastGood, None)?;
+        signature.onset = diagnosed.onset;
+        if let Some(diagnosis) = diagnosed.diagnosis {
+            signature.set_diagnosis(diagnosis);
+        }
+        Ok(())
+    }
+}
+
+/// Puts what is known of the query in the place of what its reduced script has shown. That script
+/// may have further cures, and is tried with other limits.
+pub(super) fn restore_diagnosis(entry: &Entry, reduced: &mut Signature) {
+    let Some(of_query) = entry.signature() else { return };
+
+    let find_range = |it: &Signature| it.onset.as_ref().map(|it| (it.good.clone(), it.bad.clone()));
+    if find_range(reduced) != find_range(of_query) {
+        reduced.onset.clone_from(&of_query.onset);
+    }
+
+    reduced.diagnosis = None;
+    if let Some(diagnosis) = &of_query.diagnosis {
+        reduced.set_diagnosis(diagnosis.clone());
+    }
+}
