@@ -131,20 +131,20 @@ impl Instantiations {
             None => "The target is slow without it too.".to_owned(),
         };
         Some(format!(
-            "The quantifier {}{line} has {instances} instances.{chain} {without}",
+            "The quantifier {}{line} has {instances} instantiations.{chain} {without}",
             code(name)
         ))
     }
 
     pub(super) fn markdown(&self) -> String {
         let Some(first) = self.0.first() else {
-            return "## Quantifiers\n\nNo quantifier stands out by its number of instances.\n"
+            return "## Quantifiers\n\nNo quantifier stands out by its number of instantiations.\n"
                 .into();
         };
         let cause = self.describe_cause().map_or_default(|it| it + "\n\n");
         let sentence = match (first.slow, first.fast) {
             (0, _) => "Only the fast script instantiates these.",
-            (_, None) => "These make and trigger most instances.",
+            (_, None) => "These have and trigger most instantiations.",
             (_, Some(_)) => "The slow script instantiates these far more often.",
         };
 
@@ -153,7 +153,7 @@ impl Instantiations {
             .right("line", |it| it.line.map_or("-".to_owned(), |it| it.to_string()));
         let table = match first.fast {
             Some(_) => table.right("slow", |it| it.slow).right("fast", |it| it.fast.unwrap_or(0)),
-            None => table.right("instances", |it| it.slow),
+            None => table.right("instantiations", |it| it.slow),
         };
         let table = table
             .right("depth", |it| it.depth)

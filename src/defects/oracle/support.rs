@@ -73,12 +73,12 @@ impl Support {
         let is_setting = |need: &Need| matches!(need, Need::Option(_) | Need::Tactic(_));
         let is_extended = Need::all_of(script).iter().any(is_setting)
             || Caveat::all_of(script).iter().any(|it| !matches!(it, Caveat::Partial(_)))
-            || unusual_features(script).iter().any(|&it| it != "RoundingMode");
+            || !unusual_features(script).is_empty();
         if is_extended { Support::Extended } else { Support::Standard }
     }
 }
 
-/// The rare sorts of a script's variables, such as `RoundingMode`, and binders such as `lambda`.
+/// The rare sorts of a script's variables, such as `Set`, and binders such as `lambda`.
 pub(crate) fn unusual_features(script: &Script) -> BTreeSet<&'static str> {
     let mut features = BTreeSet::new();
     let mut sorts: Vec<Sort> = Vec::new();
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn a_rare_sort_is_found_inside_a_container() {
-        let text = "(declare-const a (Array Int (Seq RoundingMode)))(assert (= a a))";
-        assert_eq!(unusual_features(&Script::read(text)), ["RoundingMode"].into());
+        let text = "(declare-const a (Array Int (Seq (Set Int))))(assert (= a a))";
+        assert_eq!(unusual_features(&Script::read(text)), ["Set"].into());
     }
 }

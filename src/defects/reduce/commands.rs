@@ -36,19 +36,21 @@ impl Search<'_> {
     /// logic too, unless `keep_logic`.
     pub(crate) fn drop_commands(&mut self, keep_logic: bool) -> Result<(), Stop> {
         let draft = Draft::new(self.best());
-        let droppable = |command: &Command| match command {
+        let commands = &draft.script.commands;
+        let is_droppable = |&index: &usize| match &commands[index] {
             Command::SetLogic(_) => !keep_logic,
             Command::Assert(_) | Command::Declare(_) => false,
-            _ => true,
+            // A definition goes with its last use, unless it ends the script.
+            command => !command.is_definition() || index + 1 == commands.len(),
         };
-        let commands = draft.script.commands.iter().enumerate();
+
         // From the end: what closes or asks goes before what opens or says.
-        let edits: Vec<Edit> = commands
-            .filter(|(_, command)| droppable(command))
-            .map(|(index, _)| Edit::Drop(index))
-            .rev()
-            .collect();
-        self.make(&draft, &edits).map(|_| ())
+        let edits: Vec<Edit> =
+            (0..commands.len()).rev().filter(is_droppable).map(Edit::Drop).collect();
+        if !self.make(&draft, &edits)? {
+            self.attempt(draft.with(&[]))?;
+        }
+        Ok(())
     }
 
     /// Replaces what cannot just be dropped: a tactic, assumptions, and a recursive definition.

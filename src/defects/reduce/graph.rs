@@ -258,7 +258,8 @@ mod tests {
     fn rewrite(text: &str, which: Inline) -> Option<String> {
         let script = Script::read(&format!("(declare-const x Int){text}"));
         let printed = write(inline(&script, which)?).print();
-        Some(printed.lines().skip(1).collect::<Vec<_>>().join(" "))
+        let lines = printed.lines().filter(|it| !it.starts_with("(declare"));
+        Some(lines.collect::<Vec<_>>().join(" "))
     }
 
     #[test]

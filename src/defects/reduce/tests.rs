@@ -400,7 +400,7 @@ fn a_definition_stays_while_a_term_that_it_names_is_used() {
             .expect("the input has it")
             .script,
     );
-    assert!(text.contains("(define-fun b () Bool (! a :named foo))\n(assert foo)"), "{text}");
+    assert!(text.contains("(define-fun a () Bool (! true :named foo))\n(assert foo)"), "{text}");
     assert!(!text.contains("bar") && !text.contains("status"), "{text}");
 }
 
