@@ -55,7 +55,7 @@ fn the_slow_query_of_an_incremental_script_is_named() {
     let said = folder
         .run("explain a.smt2 --target z3@5.5.0 --reference z3@5.4.2 --limit 0.5s --budget 3s");
 
-    has(&said, &["Query 2 of 2 takes over", "It is slow alone too."]);
+    has(&said, &["Query 2 of 2 takes over", "It is no better alone"]);
 }
 
 #[test]
@@ -94,4 +94,24 @@ fn a_matrix_ranks_options_and_takes_no_refusal_for_a_success() {
     assert!(find_row("cvc5@1.4.2") < find_row("z3@5.5.0 rlimit=1"), "{said}");
     assert!(!said.contains("regression"), "{said}");
     assert!(folder.path("m/cdf.pdf").is_file());
+}
+
+#[test]
+fn queries_that_are_slow_only_together_are_a_defect() {
+    let query = |number: u32| {
+        format!(
+            "(push 1)(declare-const x Float32)(assert (= x ((_ to_fp 8 24) RNE {number}.5)))\
+             (assert (fp.isNormal (fp.div RNE x (fp.mul RNE x x))))(check-sat)(pop 1)"
+        )
+    };
+    let script: String = (1..=60).map(query).collect();
+    let folder = Folder::new(&script, &["z3@5.5.0", "bitwuzla@0.10.0"]);
+
+    let said = folder.run(
+        "triage a.smt2 --target z3@5.5.0 --reference bitwuzla@0.10.0 --limit 1s \
+         --confirm-limit 1s --budget 12s",
+    );
+
+    has(&said, &["queries are slow only together"]);
+    assert!(!said.contains("is not slow"), "{said}");
 }

@@ -265,6 +265,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         start: find_origin(&args.file).1,
         target: &prover,
         limit: fit(args.limit),
+        timing_limit: fit(args.limit),
         quick_limit: twins_limit,
         meter: &meter,
         judge,

@@ -3,7 +3,7 @@ use std::time::Duration;
 use super::*;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::Prover;
-use crate::defects::oracle::scripted::Scripted;
+use crate::defects::oracle::scripted::{Scripted, Simulated};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
@@ -86,6 +86,22 @@ fn a_difference_that_another_name_removes_or_that_is_near_the_limit_is_unstable(
     );
 
     assert_eq!(judge(HANGS, SAT.taking(4.0)).verdict, Verdict::Unstable);
+}
+
+#[test]
+fn a_drop_in_the_rate_of_success_is_a_regression_although_the_reference_fails_too() {
+    // The script's own `:timeout` ends these runs long before our limit.
+    let target = Simulated::new(|_| (Answer::Timeout, 0.5));
+    let reference = Simulated::new(|question| match question.seed {
+        Some(1) => (Answer::Timeout, 0.5),
+        _ => (Answer::Unsat, 0.05),
+    });
+
+    let outcome = judge_in(None, SCRIPT, Pair { target: &target, reference: &reference });
+
+    assert_eq!(outcome.verdict, Verdict::Lost);
+    assert!(outcome.detail.starts_with("of 10 random seeds"), "{}", outcome.detail);
+    assert!(outcome.detail.contains("succeeds on 0 and"), "{}", outcome.detail);
 }
 
 #[test]

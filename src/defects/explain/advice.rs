@@ -1,5 +1,6 @@
 //! Why a user's script is slow in the user's own terms: by its axioms and its queries.
 
+use std::fmt;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -7,12 +8,15 @@ use serde::{Deserialize, Serialize};
 use super::quantifiers::Instantiations;
 use super::query_times::QueryTimes;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::judge::Judge;
+use crate::defects::oracle::judge::{Judge, Run};
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
 use msf_smt::smtlib::script::Script;
 use msf_smt::text::log::Position;
 use msf_solvers::evaluate::evaluation::Timed;
+
+/// Of a shorter run, much is the solver's start.
+const LEAST_SECONDS: f64 = 0.1;
 
 /// A user's slow script, and how it is run.
 pub(crate) struct Query<'a> {
@@ -22,16 +26,54 @@ pub(crate) struct Query<'a> {
     pub(crate) start: Position,
     pub(crate) target: &'a InstalledProver,
     pub(crate) limit: Duration,
-    /// A changed script is quick if the target ends within this time.
+    /// CPU time of the run that times each query.
+    pub(crate) timing_limit: Duration,
+    /// CPU time of a run on a changed script.
     pub(crate) quick_limit: Duration,
     pub(crate) meter: &'a Meter,
     pub(crate) judge: Judge<'a>,
 }
 
 impl Query<'_> {
-    pub(super) fn run_if_quick(&self, changed: &Script) -> Result<Option<Timed>, OracleError> {
-        let timed = self.judge.run(self.target, changed, self.quick_limit)?.timed;
-        Ok(Some(timed).filter(|it| it.answer.is_solved() || it.answer.gives_up()))
+    fn run_unchanged(&self) -> Result<Run, OracleError> {
+        self.judge.run(self.target, self.script, self.limit)
+    }
+
+    pub(super) fn takes_time(&self) -> Result<bool, OracleError> {
+        Ok(self.run_unchanged()?.seconds() >= LEAST_SECONDS)
+    }
+
+    /// `None` if the run says nothing about the time that the changed script needs.
+    pub(super) fn try_change(&self, changed: &Script) -> Result<Option<Trial>, OracleError> {
+        let before = self.run_unchanged()?;
+        let run = self.judge.run(self.target, changed, self.quick_limit)?;
+        let has_ended = run.is_solved() || run.timed.answer.gives_up();
+        if !has_ended && !run.has_run_out() {
+            return Ok(None);
+        }
+
+        let saves_time = has_ended && before.seconds() >= LEAST_SECONDS.max(2.0 * run.seconds());
+        let helps = saves_time || (run.is_solved() && !before.is_solved());
+        Ok(Some(Trial { timed: run.timed, helps }))
+    }
+}
+
+/// The target's run on a changed script.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Trial {
+    timed: Timed,
+    /// Whether the change brings an answer, or saves half of the time.
+    pub(super) helps: bool,
+}
+
+impl fmt::Display for Trial {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Timed { answer, cpu_seconds, .. } = &self.timed;
+        if answer.is_solved() || answer.gives_up() {
+            write!(f, "the target says {} after {cpu_seconds:.2} s", answer.name())
+        } else {
+            write!(f, "the target has no answer after {cpu_seconds:.2} s")
+        }
     }
 }
 

@@ -8,13 +8,15 @@ use super::location::LEAST_SAMPLES;
 use super::stacks::Stacks;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::failing;
-use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::judge::thresholds::slower_than;
+use crate::defects::oracle::judge::{Judge, Run};
 use crate::defects::oracle::procedures::other_procedures;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::theory::Theory;
 use crate::defects::reduce::property::Condition;
 use msf_smt::smtlib::script::Script;
+use msf_solvers::evaluate::evaluation::Timed;
+use msf_solvers::solver::answer::Answer;
 
 /// The target is sampled for this long, unless the limit is shorter or a trial is longer.
 pub(crate) const LONGEST_SAMPLE: Duration = Duration::from_secs(1);
@@ -26,17 +28,32 @@ pub(crate) struct KeptCause<'a> {
     /// Each condition in words.
     pub(crate) clauses: Vec<String>,
     judge: Judge<'a>,
+    /// The reference's, if it has one.
+    answer: Option<Answer>,
     /// CPU time of a run with another option or release.
     trial_limit: Duration,
     sample_limit: Duration,
 }
 
 impl<'a> KeptCause<'a> {
-    /// A cause without conditions, for a query that the reference answers in so many seconds.
-    pub(crate) fn new(reference_seconds: f64, limit: Duration, judge: Judge<'a>) -> Self {
-        let trial_limit = slower_than(reference_seconds).min(limit);
-        let sample_limit = LONGEST_SAMPLE.max(trial_limit).min(limit);
-        KeptCause { conditions: Vec::new(), clauses: Vec::new(), judge, trial_limit, sample_limit }
+    /// A cause without conditions, for a query with this run of the reference.
+    pub(crate) fn new(reference: Option<Timed>, limit: Duration, judge: Judge<'a>) -> Self {
+        let seconds = reference.as_ref().map_or(0.0, |it| it.cpu_seconds);
+        let trial_limit = slower_than(seconds).min(limit);
+
+        KeptCause {
+            conditions: Vec::new(),
+            clauses: Vec::new(),
+            judge,
+            answer: reference.map(|it| it.answer).filter(Answer::is_solved),
+            trial_limit,
+            sample_limit: LONGEST_SAMPLE.max(trial_limit).min(limit),
+        }
+    }
+
+    /// A run that contradicts the reference cures nothing.
+    fn is_answered(&self, run: &Run) -> bool {
+        run.is_solved() && self.answer.as_ref().is_none_or(|it| *it == run.timed.answer)
     }
 
     /// Keeps the first option with which the target answers: the `known` one, or another procedure.
@@ -53,9 +70,9 @@ impl<'a> KeptCause<'a> {
             let cured: Box<dyn Prover + 'a> = cured;
 
             let run = self.judge.run(&*cured, query, self.trial_limit)?;
-            if run.is_solved() {
+            if self.is_answered(&run) {
                 self.conditions.push(Condition::of_answer(cured, &run, self.judge));
-                self.clauses.push(format!("{option} cures it"));
+                self.clauses.push(format!("it is quick with {option}"));
                 break;
             }
         }
@@ -74,7 +91,7 @@ impl<'a> KeptCause<'a> {
 
         for &release in releases.iter().rev() {
             let run = judge.run(release, query, trial_limit)?;
-            if run.is_solved() {
+            if self.is_answered(&run) {
                 self.conditions.push(Condition::of_answer(release, &run, judge));
                 self.clauses.push(format!("{} answers it", release.name()));
                 break;

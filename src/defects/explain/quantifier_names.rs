@@ -68,19 +68,14 @@ pub(super) fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<S
                 Head::Annotation(text) => (text.as_str(), named.terms.arguments(*body)[0]),
                 _ => ("", *body),
             };
-            let own =
-                attributes.split_once(":qid").and_then(|it| words_of(Symbol::new(it.1)).next());
-            let name =
-                own.as_ref().map_or_else(|| format!("{OURS}{hash:x}"), |it| it.1.to_string());
-            if !attributes.contains(":qid") {
-                let head = Head::Annotation(Symbol::new(&format!(":qid {name} {attributes}")));
-                *body = named.terms.intern(Parts {
-                    head,
-                    sort: parts.sort,
-                    arguments: &[inner],
-                    words: &[],
-                    binders: &[],
-                });
+            let (own, others) = split_qid(attributes);
+            // Verifiers give one `:qid` to several quantifiers.
+            let own = own.filter(|it| !quantifiers.contains_key(it.as_str()));
+            let name = own.map_or_else(|| format!("{OURS}{hash:x}"), |it| it.to_string());
+
+            if own.is_none() {
+                let head = Head::Annotation(Symbol::new(&format!(":qid {name} {others}")));
+                *body = named.terms.intern(Parts::plain(head, parts.sort, &[inner]));
             }
             quantifiers.entry(name).or_insert(term);
         }
@@ -93,6 +88,15 @@ pub(super) fn with_names(script: &Script, other: &Script) -> (Script, BTreeMap<S
         .flat_map(Command::terms_mut)
         .for_each(|term| *term = results[term.0 as usize]);
     (named, quantifiers)
+}
+
+/// The `:qid` among these attributes, and the others.
+fn split_qid(attributes: &str) -> (Option<Symbol>, String) {
+    let Some((before, after)) = attributes.split_once(":qid") else {
+        return (None, attributes.to_owned());
+    };
+    let (place, name) = words_of(Symbol::new(after)).next().unzip();
+    (name, format!("{before}{}", &after[place.map_or(0, |it| it.end)..]))
 }
 
 /// The line of each quantifier of a script in the `text` that it was read from. The text may have
@@ -159,6 +163,16 @@ mod tests {
             (names(&script, &other), 3),
             (names(&other, &script), names(&script, &script).len())
         );
+    }
+
+    #[test]
+    fn two_quantifiers_with_one_qid_are_told_apart() {
+        let text = "(assert (forall ((x Int)) (! (< x 1) :qid |a b| :weight 2)))\
+                    (assert (forall ((x Int)) (! (< x 2) :qid |a b| :weight 2)))";
+        let (named, quantifiers) = with_names(&Script::read(text), &Script::read(text));
+
+        assert_eq!(quantifiers.len(), 2);
+        assert_eq!([":qid |a b|", ":weight 2"].map(|it| named.print().matches(it).count()), [1, 2]);
     }
 
     #[test]

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::advice::Query;
+use super::advice::{Query, Trial};
 use super::contrast::MOST_SHOWN;
 use super::quantifier_names::{OURS, find_lines, with_names};
 use super::triggers::{Usage, trace};
@@ -14,9 +14,10 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::printer::print_term;
-use msf_smt::smtlib::script::{Command, Script};
-use msf_smt::smtlib::term::{Head, TermId};
-use msf_solvers::evaluate::evaluation::Timed;
+use msf_smt::smtlib::script::{Command, Declaration, Script};
+use msf_smt::smtlib::sort::Sort;
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, Parts, TermId, Terms};
 use msf_solvers::evaluate::written::text_for;
 use msf_support::markdown::{Table, cell, code};
 use msf_support::number::grouped;
@@ -51,8 +52,14 @@ struct Quantifier {
     depth: u32,
     /// Those that it triggers most, in words.
     triggers: Vec<String>,
-    /// The target's run without it, if that is quick.
-    without: Option<Timed>,
+    /// The target's run without it.
+    without: Option<Trial>,
+}
+
+impl Quantifier {
+    fn is_harmful(&self) -> bool {
+        self.without.as_ref().is_some_and(|it| it.helps)
+    }
 }
 
 impl Instantiations {
@@ -95,7 +102,7 @@ impl Instantiations {
             let mut triggered = Vec::from_iter(usage.into_iter().flat_map(|it| &it.triggered));
             triggered.sort_by_key(|&(other, count)| (other != name, Reverse(count)));
 
-            let is_open = place < FEW && listed.iter().all(|it: &Quantifier| it.without.is_none());
+            let is_open = place < FEW && !listed.iter().any(Quantifier::is_harmful);
             let tried = terms.get(name).filter(|_| is_open && usage.is_some());
             listed.push(Quantifier {
                 name: show(name),
@@ -104,18 +111,17 @@ impl Instantiations {
                 fast: fast.as_ref().map(|fast| count(fast, name)),
                 depth: usage.map_or(0, |it| it.depth),
                 triggers: triggered.into_iter().take(FEW).map(|(other, _)| refer(other)).collect(),
-                without: tried
-                    .map_or(Ok(None), |&term| query.run_if_quick(&remove(script, term)))?,
+                without: tried.map_or(Ok(None), |&term| query.try_change(&forget(script, term)))?,
             });
         }
 
-        listed.sort_by_key(|it| it.without.is_none());
+        listed.sort_by_key(|it| !it.is_harmful());
         Ok((!slow.is_empty() || !listed.is_empty()).then_some(Instantiations(listed)))
     }
 
     /// Sentences of Markdown on the first quantifier, if that is the likely cause.
     pub(super) fn describe_cause(&self) -> Option<String> {
-        let first = self.0.first().filter(|it| it.without.is_some() || it.depth >= LOOP_DEPTH)?;
+        let first = self.0.first().filter(|it| it.is_harmful() || it.depth >= LOOP_DEPTH)?;
         let Quantifier { name, line, slow, depth, triggers, without, .. } = first;
 
         let line = line.map_or_default(|line| format!(" in line {line}"));
@@ -124,14 +130,9 @@ impl Instantiations {
             [] => String::new(),
             _ => format!(" It triggers {}, {depth} generations deep.", triggers.join(" and ")),
         };
-        let without = match without {
-            Some(Timed { answer, cpu_seconds, .. }) => {
-                format!("Without it, the target says {} after {cpu_seconds:.2} s.", answer.name())
-            }
-            None => "The target is slow without it too.".to_owned(),
-        };
+        let without = without.as_ref().map_or_default(|it| format!(" Without it, {it}."));
         Some(format!(
-            "The quantifier {}{line} has {instances} instantiations.{chain} {without}",
+            "The quantifier {}{line} has {instances} instantiations.{chain}{without}",
             code(name)
         ))
     }
@@ -185,15 +186,51 @@ fn choose<'a>(slow: &'a Usages, fast: Option<&'a Usages>) -> Vec<&'a String> {
     names
 }
 
-/// The script without a quantifier that has instances. Such a `forall` is assumed, and such an
-/// `exists` is denied.
-fn remove(script: &Script, quantifier: TermId) -> Script {
-    let mut script = script.clone();
-    let value = if script.terms.head(quantifier) == Head::Forall { "true" } else { "false" };
-    let value = script.terms.applied(value, &[]);
+/// The script with a new predicate in the place of a quantifier. That only weakens it, whether the
+/// quantifier is assumed or denied, so its `unsat` holds for the original too.
+fn forget(script: &Script, quantifier: TermId) -> Script {
+    let Script { commands: original, mut terms } = script.clone();
+    let variables = terms.free_variables(quantifier);
+    let parameters: Vec<Sort> = variables.iter().map(|it| it.1).collect();
+    let arguments: Vec<TermId> = variables.iter().map(|it| terms.bound(it.0, it.1)).collect();
 
-    for root in script.commands.iter_mut().flat_map(Command::terms_mut) {
-        *root = script.terms.substitute(*root, |_, term| value.filter(|_| term == quantifier));
+    let mut commands = Vec::new();
+    for mut command in original {
+        // Each command gets its own, because a declaration ends with its scope.
+        let name = Symbol::new(&format!("{OURS}{}", commands.len()));
+        let head = if arguments.is_empty() { Head::Constant(name) } else { Head::Function(name) };
+        let predicate =
+            |terms: &mut Terms| terms.intern(Parts::plain(head, Sort::BOOL, &arguments));
+
+        let before = command.terms();
+        for root in command.terms_mut() {
+            *root =
+                terms.substitute(*root, |terms, it| (it == quantifier).then(|| predicate(terms)));
+        }
+        if command.terms() != before {
+            let parameters = parameters.clone();
+            commands.push(Command::Declare(Declaration { name, parameters, sort: Sort::BOOL }));
+        }
+        commands.push(command);
     }
-    script
+    Script { commands, terms }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_forgotten_quantifier_proves_nothing_where_it_is_denied() {
+        let script = Script::read(
+            "(define-fun least ((y Int)) Bool (forall ((x Int)) (<= y x)))(assert (not (least 1)))",
+        );
+        let quantifier = with_names(&script, &script).1.into_values().next().expect("one");
+
+        insta::assert_snapshot!(forget(&script, quantifier).print(), @r"
+        (declare-fun unnamed!0 (Int) Bool)
+        (define-fun least ((y Int)) Bool (unnamed!0 y))
+        (assert (not (least 1)))
+        ");
+    }
 }

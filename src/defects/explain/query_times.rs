@@ -5,10 +5,9 @@ use std::time::Instant;
 
 use serde::{Deserialize, Serialize};
 
-use super::advice::Query;
+use super::advice::{Query, Trial};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::queries::alone;
-use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::written::text_for;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::RunOptions;
@@ -30,16 +29,16 @@ pub(crate) struct QueryTimes {
     seconds: Vec<f64>,
     /// Whether the run ended before the answer to the last of those.
     is_cut: bool,
-    /// The target's run on the slowest query by itself, if that is quick.
-    alone: Option<Timed>,
+    /// The target's run on the slowest query by itself.
+    alone: Option<Trial>,
 }
 
 impl QueryTimes {
-    /// `None` unless the script has several queries.
+    /// `None` unless the script has several queries, and they take time.
     pub(super) fn of(query: &Query<'_>) -> Result<Option<Self>, OracleError> {
-        let &Query { script, target, limit, meter, judge, .. } = query;
+        let &Query { script, target, timing_limit, meter, judge, .. } = query;
         let count = script.queries().count();
-        if count < 2 {
+        if count < 2 || !query.takes_time()? {
             return Ok(None);
         }
 
@@ -47,7 +46,7 @@ impl QueryTimes {
         let (sender, arrivals) = channel();
         let options =
             RunOptions { incremental: true, arrivals: Some(sender), ..RunOptions::default() };
-        let limits = Limits::cpu(limit.as_secs_f64());
+        let limits = Limits::cpu(timing_limit.as_secs_f64());
 
         let began = Instant::now();
         let (answer, run) = target.solver().solve_with(&text, &limits, judge.interrupt, options)?;
@@ -68,7 +67,7 @@ impl QueryTimes {
         let seconds = moments.array_windows().map(|it| run.cpu_seconds * share(it)).collect();
         let mut times = QueryTimes { count, seconds, is_cut, alone: None };
         if let Some(slowest) = times.find_dominant() {
-            times.alone = query.run_if_quick(&alone(script, slowest))?;
+            times.alone = query.try_change(&alone(script, slowest))?;
         }
         Ok(Some(times))
     }
@@ -104,25 +103,27 @@ impl QueryTimes {
 
     /// Sentences of Markdown.
     pub(super) fn describe(&self) -> String {
-        let QueryTimes { count, seconds, alone, .. } = self;
+        let QueryTimes { count, seconds, is_cut, alone } = self;
         let sum: f64 = seconds.iter().sum();
         let trend = self.describe_trend().unwrap_or_default();
 
         let Some(slowest) = self.find_dominant() else {
             let most = seconds.iter().copied().fold(0.0, f64::max);
+            let which = if *is_cut {
+                format!("The first {} of {count}", seconds.len())
+            } else {
+                format!("The {count}")
+            };
+            let rest = if *is_cut { " The limit ended the run there." } else { "" };
             return format!(
-                "The queries are slow only together: {} of {count} take {sum:.2} s, and none over \
-                 {most:.2} s.{trend}",
-                seconds.len()
+                "{which} queries are slow only together: they take {sum:.2} s, and none over \
+                 {most:.2} s.{rest}{trend}"
             );
         };
-        let alone = match alone {
-            Some(Timed { answer, cpu_seconds, .. }) => {
-                format!("It is quick alone: {} after {cpu_seconds:.2} s.", answer.name())
-            }
-            None => "It is slow alone too.".to_owned(),
-        };
-        format!("Query {} of {count} takes {} s. {alone}{trend}", slowest + 1, self.show(slowest))
+        let alone = alone.as_ref().map_or_default(|it| {
+            format!(" It is {} alone: {it}.", if it.helps { "quick" } else { "no better" })
+        });
+        format!("Query {} of {count} takes {} s.{alone}{trend}", slowest + 1, self.show(slowest))
     }
 
     fn show(&self, query: usize) -> String {
@@ -168,8 +169,9 @@ mod tests {
 
     #[test]
     fn the_time_is_in_one_query_or_in_their_sum() {
-        insta::assert_snapshot!(describe([0.1, 0.9], true), @"Query 2 of 12 takes over 0.90 s. It is slow alone too.");
-        insta::assert_snapshot!(describe([0.1; 12], false), @"The queries are slow only together: 12 of 12 take 1.20 s, and none over 0.10 s. Later queries do not get slower.");
+        insta::assert_snapshot!(describe([0.1, 0.9], true), @"Query 2 of 12 takes over 0.90 s.");
+        insta::assert_snapshot!(describe([0.1; 12], false), @"The 12 queries are slow only together: they take 1.20 s, and none over 0.10 s. Later queries do not get slower.");
+        insta::assert_snapshot!(describe([0.1; 3], true), @"The first 3 of 12 queries are slow only together: they take 0.30 s, and none over 0.10 s. The limit ended the run there.");
 
         let rising = describe((1..=12).map(f64::from), false);
         assert!(rising.ends_with("get slower, from 3.000 s to 11.000 s each."), "{rising}");

@@ -167,7 +167,12 @@ impl Row {
         let count = runs.iter().map(|run| run.cells.len()).max().unwrap_or(1);
         let decided =
             Vec::from_iter((0..count).filter(|&it| runs.iter().any(|run| answers(run, it))));
-        let solves = |run| !decided.is_empty() && decided.iter().all(|&it| answers(run, it));
+        let is_ended = |cell: &Cell| !matches!(cell.verdict, Verdict::Slow | Verdict::Fails);
+        let solves = |run: &Run| {
+            !decided.is_empty()
+                && decided.iter().all(|&it| answers(run, it))
+                && run.cells.iter().all(is_ended)
+        };
         row.solved = runs.iter().map(|run| row.contradiction.is_none() && solves(run)).collect();
         row
     }

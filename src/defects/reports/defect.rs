@@ -114,6 +114,9 @@ pub(crate) struct Member {
     /// Whether only a part of it has this cause.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_part: bool,
+    /// Whether not even a part of it has this cause, but only a step of its reduction.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_stray: bool,
     /// Its size as it was found.
     pub found: Size,
     /// Its size after reduction; none if it was not reduced, because the defect's pattern explains

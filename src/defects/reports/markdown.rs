@@ -131,8 +131,10 @@ impl DefectReport {
         }
 
         let table = Table::of(self.members.iter().zip(&self.cause.joined))
-            .left("script", |(Member { name, is_part, .. }, _)| {
-                format!("{}{}", if *is_part { "a part of " } else { "" }, plain_cell(name))
+            .left("script", |(Member { name, is_part, is_stray, .. }, _)| match plain_cell(name) {
+                name if *is_stray => format!("a step in reducing {name}"),
+                name if *is_part => format!("a part of {name}"),
+                name => name,
             })
             .right("bytes", |(member, _)| member.found.bytes)
             .right("reduced", |(Member { reduced, unfinished, .. }, _)| {

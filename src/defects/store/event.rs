@@ -139,6 +139,9 @@ pub(crate) struct Found {
     pub(crate) bred_as: Option<(u32, String)>,
     /// The candidate of which this is the part that stays slow without that one's cause.
     pub(crate) part_of: Option<usize>,
+    /// Whether that candidate lacks its cause, which only a step of the reduction has brought in.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_stray: bool,
     #[serde(default)]
     pub(crate) origin: Origin,
     /// Whether a search without seeds has made it, so that it has none of a user's words.
@@ -186,6 +189,11 @@ impl Found {
     /// Whether it is one of the scripts that the list counts: neither known nor a part.
     pub(super) fn is_counted(&self) -> bool {
         !self.is_known() && self.part_of.is_none()
+    }
+
+    /// A user waits for the causes of their scripts, not for those of parts.
+    pub(super) fn is_aside(&self) -> bool {
+        self.part_of.is_some() && self.bred_as.is_none()
     }
 
     /// A part of the candidate with the id `whole`.

@@ -121,7 +121,9 @@ impl Cause {
             key.operators.retain(|operator| signature.operators.contains(operator));
         }
 
-        let rank = |entry: &Entry| (!entry.is_confirmed(), entry.is_refuted(), entry.merit());
+        let rank = |entry: &Entry| {
+            (!entry.is_confirmed(), entry.is_refuted(), entry.found.is_aside(), entry.merit())
+        };
         if rank(entry) < rank(&entries[self.best]) {
             self.best = id;
         }

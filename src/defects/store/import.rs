@@ -70,7 +70,8 @@ fn adopt_from(
         let id = match entry.found.part_of {
             None => find(&entry.found.text).filter(|&id| store.entries[id].is_behind(entry)),
             Some(whole) => wholes.get(&whole).map(|&whole| {
-                store.add(store.entries[whole].found.part(whole, entry.found.script.clone()))
+                let part = store.entries[whole].found.part(whole, entry.found.script.clone());
+                store.add(Found { is_stray: entry.found.is_stray, ..part })
             }),
         };
 

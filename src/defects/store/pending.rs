@@ -115,10 +115,8 @@ impl Pending<'_> {
             Step::Reduce(Occasion::Unfinished | Occasion::Example | Occasion::Spare) => {}
             Step::Reduce(_) => ids.sort_by_key(|&id| {
                 let entry = self.entry(id);
-                // A user waits for the causes of their scripts, not for those of parts.
-                let is_aside = entry.found.part_of.is_some() && entry.found.bred_as.is_none();
                 let simplicity = entry.signature().map(|it| (it.vagueness(), entry.tokens));
-                (is_aside, entry.merit(), simplicity, id)
+                (entry.found.is_aside(), entry.merit(), simplicity, id)
             }),
             _ => {}
         }

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use super::answers::{AnswerFact, Suspect};
 use super::entry::Entry;
-use super::event::{Dismissal, Event, Fact, Origin, Stored};
+use super::event::{Dismissal, Event, Fact, Found, Origin, Stored};
 use super::examine::{Error, Examine, Panel, Work, start_threads};
 use super::plan::Plan;
 use super::state::Store;
@@ -209,7 +209,9 @@ impl Store {
         }
 
         for script in parts {
-            self.add(self.entries[id].found.part(self.whole(id), Stored(script)));
+            let part = self.entries[id].found.part(self.whole(id), Stored(script));
+            let is_stray = part.is_stray || matches!(step, Step::Reduce(_));
+            self.add(Found { is_stray, ..part });
         }
         // A reduction that only narrows has found another symptom, and must begin again.
         let begins_again = matches!((step, &facts[..]), (Step::Reduce(_), [Fact::Narrowed(_)]));

@@ -18,7 +18,7 @@ const LIMITS: u32 = 10;
 impl Workshop<'_> {
     pub(super) fn keep_good<'a>(&'a self, good: &'a dyn Prover) -> anyhow::Result<Condition<'a>> {
         let limit = self.args.good_limit.unwrap_or(self.args.limit() * LIMITS);
-        let judge = Judge::new(self.interrupt);
+        let judge = Judge::new(self.interrupt).with_meter(self.meter, good);
 
         let run = judge.run(good, self.script, limit)?;
         ensure!(
@@ -55,16 +55,13 @@ impl Workshop<'_> {
             return Ok(Vec::new());
         }
 
-        let seconds = if slow.has_reference() {
-            slow.ask_reference(script, false, interrupt)?.cpu_seconds
-        } else {
-            0.0
-        };
+        let ask_reference = || slow.ask_reference(script, false, interrupt);
+        let reference = slow.has_reference().then(ask_reference).transpose()?;
         let judge = slow.judge_for(Rigour::Whole, interrupt);
         let releases: Vec<&dyn Prover> = releases.iter().map(|it| it as &dyn Prover).collect();
         let sampler = Sampler::default();
 
-        let mut cause = KeptCause::new(seconds, self.args.limit(), judge);
+        let mut cause = KeptCause::new(reference, self.args.limit(), judge);
         cause.keep_cure(script, target, None)?;
         cause.keep_release(script, &releases)?;
         cause.keep_place(script, move |script, limit| {

@@ -80,7 +80,7 @@ pub(crate) struct Trial {
     /// `None` if the better solver's failure has settled the form.
     pub(crate) worse: Option<Run>,
     pub(crate) shows_difference: bool,
-    /// A crash or a refusal is no failure here.
+    /// A refusal is no failure here, and a crash is one only for rates.
     has_worse_failed: bool,
     has_better_failed: bool,
 }
@@ -206,7 +206,12 @@ impl Judge<'_> {
         let worse = worse_limit.map(|limit| run(difference.worse, limit)).transpose()?;
 
         let fails = |run: &Run| {
-            !succeeds(run) && (run.is_solved() || failing(&run.timed, run.limit).is_some())
+            // A rate of success also misses a run that the script's own `:timeout` or a crash ends.
+            let counts = match strength {
+                Strength::Rates => !run.says_nothing() && !run.is_refused(),
+                _ => run.is_solved() || failing(&run.timed, run.limit).is_some(),
+            };
+            counts && !succeeds(run)
         };
         Ok(Trial {
             form,

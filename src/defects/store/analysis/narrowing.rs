@@ -8,7 +8,7 @@ use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
 use crate::defects::store::masking::{masked, pieces, with_assertions};
-use crate::defects::store::operators::is_specific;
+use crate::defects::store::operators::{Operators, is_specific};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact, Form, Stored};
 use msf_smt::operator::declarations::assertion_indices;
@@ -76,8 +76,19 @@ impl Analysis<'_> {
             Err(why) => return Ok(why.into()),
         };
 
-        // Without its patterns, a query is often slow for another cause.
+        // Any part of a sum saves time, so none of them tells the cause.
         let query = self.find_query(entry)?;
+        if let Some(query) = &query
+            && self.is_slow_in_sum(query)?
+        {
+            let mut signature = self.measure_signature(query, Operators::new())?;
+            self.diagnose_query(query, &mut signature)?;
+
+            let form = Form { script: Stored(query.clone()), signature: Some(signature) };
+            return Ok(Fact::Narrowed(Box::new(form)).into());
+        }
+
+        // Without its patterns, a query is often slow for another cause.
         let cause = self.keep_cause(entry, query.as_ref())?;
         let script = match &query {
             Some(query) if *query != script && !self.has_cause(&script, &cause)? => query.clone(),

@@ -4,6 +4,7 @@
 use super::onset::Scan;
 use super::{Analysis, Result};
 use crate::defects::explain::KeptCause;
+use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{Condition, Keeping, Rigour};
 use crate::defects::reports::Robustness;
 use crate::defects::store::Entry;
@@ -34,20 +35,17 @@ impl<'a> Analysis<'a> {
         };
         let Analysis { solvers, work, .. } = self;
 
-        let seconds = if self.setting.conditions.has_reference() {
-            self.run(solvers.any_reference(), query, self.reference_limit())?.cpu_seconds
-        } else {
-            0.0
-        };
-        let mut cause = KeptCause::new(seconds, self.thresholds.limit, self.judge());
+        let ask_reference = || self.run(solvers.any_reference(), query, self.reference_limit());
+        let reference = self.setting.conditions.has_reference().then(ask_reference).transpose()?;
+        let mut cause = KeptCause::new(reference, self.thresholds.limit, self.judge());
 
-        // Any option or release may cure a script that any seed cures.
+        // Any option may cure a script that any seed cures, so only one that is reported is kept.
         let diagnosis = entry.diagnosis();
-        if diagnosis.is_none_or(|it| it.robustness != Robustness::Luck) {
-            let cure = diagnosis.and_then(|it| Some(it.cure.as_ref()?.argument.as_str()));
+        let cure = diagnosis.and_then(|it| Some(it.cure.as_ref()?.argument.as_str()));
+        if cure.is_some() || diagnosis.is_none_or(|it| it.robustness != Robustness::Luck) {
             cause.keep_cure(query, solvers.target(), cure)?;
-            cause.keep_release(query, &solvers.releases())?;
         }
+        cause.keep_release(query, &solvers.releases())?;
 
         // A script that lacks a rewrite is stuck wherever its context is costly.
         if self.symptom.is_of_time() && entry.signature().is_none_or(|it| it.rewrites.is_empty()) {
@@ -56,6 +54,16 @@ impl<'a> Analysis<'a> {
             })?;
         }
         Ok(cause.conditions)
+    }
+
+    /// Whether the queries of a script are slow only together.
+    pub(super) fn is_slow_in_sum(&self, query: &Script) -> Result<bool> {
+        let Analysis { solvers, thresholds, .. } = self;
+        let (target, reference) = (solvers.target(), solvers.any_reference());
+
+        Ok(self.symptom.is_of_time()
+            && query.queries().count() > 1
+            && stuck_query(query, target, reference, thresholds.limit, self.judge())?.is_none())
     }
 
     pub(super) fn has_cause(&self, script: &Script, cause: &[Condition<'_>]) -> Result<bool> {

@@ -45,6 +45,7 @@ impl Session {
                 start: find_origin(Path::new(&found.path)).1,
                 target: &self.target,
                 limit,
+                timing_limit: self.thresholds(work).confirm_limit.max(limit),
                 quick_limit: limit.min(LONGEST_SAMPLE.max(clearly_within(limit))),
                 meter,
                 judge: self.judge(work),

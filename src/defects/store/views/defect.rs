@@ -54,7 +54,7 @@ pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> Defe
         title,
         severity: Severity::of(confirmed, other_versions, complexity, ids.len()),
         script,
-        members: ids.iter().map(|&id| member(store, id)).collect(),
+        members: ids.iter().map(|&id| member(store, cause, id)).collect(),
         examples: examples.into_iter().map(|id| example(store, &store.entries[id])).collect(),
         pattern: pattern_report(store, cause, &ids),
         cause: cause_report(store, cause, &links, &probable),
@@ -183,16 +183,18 @@ fn pattern_report(store: &Store, cause: &Cause, members: &[usize]) -> Option<Pat
     })
 }
 
-fn member(store: &Store, id: usize) -> Member {
+fn member(store: &Store, cause: &Cause, id: usize) -> Member {
     let setting = store.setting();
     let entry = &store.entries[id];
     let whole = &store.entries[store.whole(id)].found;
     let reduced = entry.reduced.is_some().then(|| entry.reported());
+    let is_part = entry.found.part_of.is_some_and(|whole| cause.members().all(|it| it.0 != whole));
 
     Member {
         name: entry.found.name.clone(),
         path: entry.found.path.clone(),
-        is_part: entry.found.part_of.is_some(),
+        is_part,
+        is_stray: is_part && entry.found.is_stray,
         found: Size::of(&whole.script.0, setting.dialect),
         reduced: reduced.map(|script| Size::of(script, setting.dialect)),
         unfinished: entry.is_partly_reduced(),
