@@ -184,7 +184,6 @@ impl GroundTerms {
         self.apply(asker, 1, Some(term), terms, rng)
     }
 
-    /// A term of a sort.
     fn term(&self, sort: Sort, depth: u32, terms: &mut Terms, rng: &mut FuzzRng) -> Option<TermId> {
         if depth == 0 || chance(rng, LEAF_PROBABILITY) {
             return leaf::term(sort, terms, rng);

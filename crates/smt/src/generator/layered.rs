@@ -57,9 +57,6 @@ pub struct Layered {
 impl Layered {
     /// The generator of a logic's formulas, with the operators that a fragment admits in that
     /// logic.
-    ///
-    /// # Errors
-    /// Parameters that do not fit together.
     pub fn new(
         preset: &Preset,
         parameters: Parameters,

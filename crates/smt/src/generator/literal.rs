@@ -114,7 +114,6 @@ fn letter(alphabet: &[char], rng: &mut FuzzRng) -> u32 {
     }
 }
 
-/// A random numeral.
 pub(super) fn numeral(
     parameters: &Parameters,
     terms: &mut Terms,

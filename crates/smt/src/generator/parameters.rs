@@ -7,7 +7,6 @@ pub struct Parameters {
     /// Variables of each sort (`String`, `Int`, `Bool`); those that no assertion uses are not
     /// declared.
     pub variables: u32,
-    /// Assertions.
     pub assertions: u32,
     /// How deep an assertion may nest operators; 1 applies one operator to leaves.
     pub depth: u32,

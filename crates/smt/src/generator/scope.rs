@@ -26,7 +26,6 @@ impl Scope {
         scope
     }
 
-    /// Adds a variable.
     pub fn add(&mut self, variable: TermId, sort: Sort) {
         match self.variables.iter_mut().find(|(known, _)| *known == sort) {
             Some((_, variables)) => variables.push(variable),
@@ -34,7 +33,6 @@ impl Scope {
         }
     }
 
-    /// The variables of a sort.
     #[inline]
     pub fn variables(&self, sort: Sort) -> &[TermId] {
         self.variables

@@ -34,9 +34,6 @@ pub trait Recipe: Send + Sync + std::fmt::Debug {
     fn name(&self) -> &'static str;
 
     /// The generator with these parameters, of scripts in the logic of `fragment`.
-    ///
-    /// # Errors
-    /// Parameters that do not fit together.
     fn prepare(&self, fragment: &Fragment) -> Result<Box<dyn Generator>, InvalidParameters>;
 }
 

@@ -113,7 +113,6 @@ impl Generator for Swarm {
     }
 }
 
-/// A random configuration of layered formulas.
 fn layered(preset: &Preset, fragment: &Fragment, rng: &mut FuzzRng) -> Option<Layered> {
     let max_variables = between(rng, 1, 4);
     let parameters = LayeredParameters {
@@ -134,7 +133,6 @@ fn layered(preset: &Preset, fragment: &Fragment, rng: &mut FuzzRng) -> Option<La
     Layered::new(preset, parameters, &fragment.restricted_to(&kept(fragment, rng))).ok()
 }
 
-/// A random configuration of scripts about strings.
 fn of_strings(fragment: &Fragment, rng: &mut FuzzRng) -> StringGenerator {
     let fragment = fragment.restricted_to(&kept(fragment, rng));
     let parameters = Parameters {

@@ -26,7 +26,6 @@ pub(super) const MAXIMUM_ARGUMENTS: usize = 16;
 /// What keeps an operator's arguments inside every fragment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Restriction {
-    /// None.
     Free,
     /// Literals of one character, in order (`re.range`).
     Characters,

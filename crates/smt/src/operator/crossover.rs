@@ -113,7 +113,6 @@ fn child(home: &Script, given: &[usize], guest: &Script, taken: &[usize]) -> Scr
     child.compacted()
 }
 
-/// What a name stands for.
 #[derive(Clone, PartialEq)]
 enum Meaning<'a> {
     Declared(&'a Declaration),

@@ -357,7 +357,6 @@ pub fn assertion_point(script: &Script) -> usize {
     last.map_or(end, |last| last + 1)
 }
 
-/// Adds the declaration of a variable.
 pub fn declare(script: &mut Script, name: Symbol, sort: Sort) {
     let at = declaration_point(script);
     script
@@ -365,7 +364,6 @@ pub fn declare(script: &mut Script, name: Symbol, sort: Sort) {
         .insert(at, Command::Declare(Declaration { name, parameters: Vec::new(), sort }));
 }
 
-/// The indices of the `assert` commands.
 pub fn assertion_indices(script: &Script) -> Vec<usize> {
     let is_assertion = |index: &usize| matches!(script.commands[*index], Command::Assert(_));
     (0..script.commands.len()).filter(is_assertion).collect()

@@ -25,7 +25,6 @@ pub enum Opening {
     Remarks,
 }
 
-/// All of it.
 pub const OPENINGS: [Opening; 4] =
     [Opening::Lets, Opening::Definitions, Opening::Conjunctions, Opening::Remarks];
 

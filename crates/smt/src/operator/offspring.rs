@@ -24,12 +24,9 @@ pub struct Variation<'a> {
     pub fresh: &'a dyn Generator,
 }
 
-/// A child, and how it came about.
 #[derive(Clone, Debug)]
 pub struct Offspring {
-    /// The child.
     pub script: Script,
-    /// Its fingerprint.
     pub fingerprint: u128,
     /// The positions of its parents among those that [`offspring`] was given: one, two if crossed,
     /// none if fresh.

@@ -12,10 +12,8 @@ use crate::smtlib::script::{Command, Definition, Script};
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, Parts, TermId, Terms};
 
-/// Why a script cannot be a seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SeedError {
-    /// Nothing is asserted before the first `check-sat`.
     #[error("nothing is asserted before the first check-sat")]
     NoAssertion,
 }
@@ -24,9 +22,6 @@ pub enum SeedError {
 /// when the first check runs (`check-sat-assuming`'s assumptions too), and a single `check-sat` at
 /// the end. Options, infos, `get-model` and other requests go, and so do annotations; bound
 /// variables get names that no declared symbol has, so that terms may move into their scopes.
-///
-/// # Errors
-/// [`SeedError`] if nothing is asserted.
 pub fn normalise_seed(seed: &Script) -> Result<Script, SeedError> {
     let mut script = seed.clone();
     if script.commands.iter().any(|command| command.sets_global_declarations() == Some(true)) {
@@ -227,7 +222,6 @@ pub fn rewrite(
     })
 }
 
-/// Inserts commands where declarations go.
 pub(super) fn insert_declarations(
     script: &mut Script,
     commands: impl IntoIterator<Item = Command>,

@@ -80,7 +80,6 @@ static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
     table().operators().map(rule).collect()
 });
 
-/// The operator's rule.
 pub(super) fn rule(op: Op) -> Rule {
     RULES.get(op.index()).copied().unwrap_or(Rule::Unsupported)
 }
@@ -194,7 +193,6 @@ impl<'a> Call<'a> {
         Ok(Value::Bool(self.all(argument)?.windows(2).all(|pair| related(&pair[0], &pair[1]))))
     }
 
-    /// An index of the operator.
     fn index(&self, position: usize) -> Result<u32, Open> {
         self.indices.get(position).copied().ok_or_else(|| self.unsupported())
     }

@@ -34,7 +34,6 @@ pub enum Open {
     /// The interpretation says nothing of this symbol.
     #[error("the model gives no value for {0}")]
     Silent(Symbol),
-    /// An operator without semantics here.
     #[error("unsupported operator {0}")]
     Unsupported(Symbol),
     /// A quantifier over a domain that is too large, and nothing that was tried decides it.
@@ -152,9 +151,6 @@ impl<'a> Evaluator<'a> {
 
     /// The value of a term of the script. Variables that are bound outside of the term are symbols
     /// of which nothing is said.
-    ///
-    /// # Errors
-    /// Why it has none.
     pub fn value(&mut self, term: TermId) -> Outcome {
         self.work.allow(self.limits.steps);
         self.run(term)
@@ -199,12 +195,10 @@ impl<'a> Evaluator<'a> {
         self.context().scopes.depth(name)
     }
 
-    /// The script's arena.
     pub(super) fn script_terms(&self) -> &'a Terms {
         self.script
     }
 
-    /// The interpretation's arena.
     pub(super) fn model_terms(&self) -> &'a Terms {
         self.interpretation.terms()
     }

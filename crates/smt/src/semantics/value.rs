@@ -23,17 +23,13 @@ pub use domain::{Count, all_values, count, mentions_languages};
 /// A value of one sort.
 #[derive(Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Debug)]
 pub enum Value {
-    /// `true` or `false`.
     Bool(bool),
-    /// An integer.
     Int(BigInt),
     /// A rational number: the only reals that models of solvers have here.
     Real(BigRational),
     /// A string's code points.
     String(Arc<[u32]>),
-    /// A regular language.
     Regex(Language),
-    /// Bits of a fixed width.
     BitVector(BitVector),
     /// An array that is constant but for finitely many indices.
     Array(Arc<Array>),
@@ -47,19 +43,15 @@ pub enum Value {
 /// A sequence: the sort of its items, which an empty one has too, and the items.
 #[derive(Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Debug)]
 pub struct Sequence {
-    /// The items' sort.
     pub element: Sort,
-    /// The items in order.
     pub items: Vec<Value>,
 }
 
 impl Value {
-    /// The integer.
     pub fn int(value: impl Into<BigInt>) -> Value {
         Value::Int(value.into())
     }
 
-    /// The string of these characters.
     pub fn string(text: &str) -> Value {
         Value::String(text.chars().map(u32::from).collect())
     }
@@ -69,12 +61,10 @@ impl Value {
         Value::BitVector(BitVector::new(width, bits.into()))
     }
 
-    /// The sequence of these items.
     pub(crate) fn sequence(element: Sort, items: Vec<Value>) -> Value {
         Value::Sequence(Arc::new(Sequence { element, items }))
     }
 
-    /// The value's sort.
     pub fn sort(&self) -> Sort {
         match self {
             Value::Bool(_) => Sort::BOOL,
@@ -121,7 +111,6 @@ impl Value {
         }
     }
 
-    /// Whether this is the Boolean value `expected`.
     pub fn is_bool(&self, expected: bool) -> bool {
         matches!(self, Value::Bool(value) if *value == expected)
     }

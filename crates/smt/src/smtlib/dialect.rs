@@ -43,7 +43,6 @@ impl fmt::Display for Dialect {
     }
 }
 
-/// A dialect name that does not exist.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("unknown dialect {0:?}: use smtlib-2.0, smtlib-2.5 or smtlib-2.6")]
 pub struct UnknownDialect(String);

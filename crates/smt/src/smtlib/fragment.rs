@@ -69,7 +69,6 @@ pub struct Fragment {
     pub linear: bool,
     /// Arithmetic compares variables, and differences of two with constants, as in `QF_IDL`.
     pub differences: bool,
-    /// Quantifiers are accepted.
     pub quantifiers: bool,
     /// Declared functions with parameters are accepted.
     pub functions: bool,
@@ -299,9 +298,6 @@ impl Fragment {
     }
 
     /// Checks an application of an operator; its arguments are checked on their own.
-    ///
-    /// # Errors
-    /// What is against it.
     pub fn admits_application(
         &self,
         terms: &Terms,

@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-/// The kinds of token.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TokenKind {
     /// `(`
@@ -27,7 +26,6 @@ pub enum TokenKind {
     QuotedSymbol,
     /// `:name`
     Keyword,
-    /// The end of the text.
     End,
 }
 
@@ -53,7 +51,6 @@ impl TokenKind {
 /// A token: its kind and where it stands, as byte offsets into the text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Token {
-    /// The kind.
     pub kind: TokenKind,
     /// Offset of the first byte.
     pub start: u32,
@@ -88,9 +85,7 @@ pub(crate) fn tokens(text: &str) -> impl Iterator<Item = Token> {
 pub struct LexicalError {
     /// Offset of the offending byte.
     pub start: usize,
-    /// What was found there.
     pub found: String,
-    /// What the grammar wants.
     pub expected: &'static str,
 }
 
@@ -99,7 +94,6 @@ const DIGIT: u8 = 2;
 const SPACE: u8 = 4;
 const HEX: u8 = 8;
 
-/// The classes of every byte.
 static CLASS: [u8; 256] = classes();
 
 const fn classes() -> [u8; 256] {

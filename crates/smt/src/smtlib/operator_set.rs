@@ -12,17 +12,14 @@ pub struct OperatorSet {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{name:?} is neither an operator nor a theory")]
 pub struct UnknownName {
-    /// The name.
     pub name: String,
 }
 
 impl OperatorSet {
-    /// The empty set.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// All operators of the table.
     pub fn all() -> Self {
         table().operators().collect()
     }
@@ -51,7 +48,6 @@ impl OperatorSet {
         Ok(set)
     }
 
-    /// Adds an operator.
     pub fn insert(&mut self, op: Op) {
         let word = op.index() / 64;
         if word >= self.words.len() {
@@ -60,7 +56,6 @@ impl OperatorSet {
         self.words[word] |= 1 << (op.index() % 64);
     }
 
-    /// Takes an operator out.
     pub fn remove(&mut self, op: Op) {
         if let Some(word) = self.words.get_mut(op.index() / 64) {
             *word &= !(1 << (op.index() % 64));
@@ -68,12 +63,10 @@ impl OperatorSet {
         self.trim();
     }
 
-    /// Whether the operator is in the set.
     pub fn contains(&self, op: Op) -> bool {
         self.words.get(op.index() / 64).is_some_and(|word| word & (1 << (op.index() % 64)) != 0)
     }
 
-    /// The operators of both sets.
     #[must_use]
     pub fn intersection(&self, other: &Self) -> Self {
         let words = self.words.iter().zip(&other.words).map(|(a, b)| a & b).collect();
@@ -88,12 +81,10 @@ impl OperatorSet {
         Self { words }.trimmed()
     }
 
-    /// How many operators are in the set.
     pub fn len(&self) -> usize {
         self.words.iter().map(|word| word.count_ones() as usize).sum()
     }
 
-    /// Whether the set has no operator.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }

@@ -207,13 +207,11 @@ impl<'a> Parser<'a> {
         token.symbol_in(self.text).ok_or_else(|| self.unexpected(token, expected))
     }
 
-    /// Reads a symbol.
     fn symbol(&mut self, expected: &str) -> Parsed<&'a str> {
         let token = self.token()?;
         self.symbol_text(token, expected)
     }
 
-    /// Reads a token of this kind.
     fn expect(&mut self, kind: TokenKind, expected: &str) -> Parsed<Token> {
         let token = self.token()?;
         if token.kind == kind { Ok(token) } else { Err(self.unexpected(token, expected)) }

@@ -32,9 +32,6 @@ pub struct PrintOptions {
 }
 
 /// Prints a script, one command a line.
-///
-/// # Errors
-/// What the dialect cannot spell.
 pub fn print(
     script: &Script,
     dialect: Dialect,
@@ -109,9 +106,6 @@ pub fn print_into(
 }
 
 /// Prints one term.
-///
-/// # Errors
-/// What the dialect cannot spell.
 pub fn print_term(terms: &Terms, term: TermId, dialect: Dialect) -> Result<String, PrintError> {
     let mut out = String::new();
     Printer::new(&mut out, terms, dialect).term(term)?;

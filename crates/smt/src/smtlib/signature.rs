@@ -53,9 +53,7 @@ pub enum Form {
 /// An operator's name and form in a dialect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spelling {
-    /// The name.
     pub name: String,
-    /// The form.
     pub form: Form,
 }
 
@@ -74,7 +72,6 @@ pub struct Signature {
     pub indices: Vec<IndexPattern>,
     /// Parameter sorts; two if the operator has an associativity.
     pub parameters: Vec<SortPattern>,
-    /// The result sort.
     pub result: SortPattern,
     /// How it takes more than two arguments, if it does.
     pub associativity: Option<Associativity>,
@@ -104,12 +101,9 @@ pub struct Signature {
     pub group: Option<Symbol>,
 }
 
-/// A sort that a theory declares.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SortDeclaration {
-    /// How many numeral indices it takes.
     pub indices: usize,
-    /// How many argument sorts it takes.
     pub arity: usize,
     /// It takes more of them too.
     pub or_more: bool,
@@ -126,9 +120,7 @@ impl SortDeclaration {
 /// One way to read a name: an operator, and the form in which the name takes its arguments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reading {
-    /// The operator.
     pub op: Op,
-    /// The form.
     pub form: Form,
 }
 

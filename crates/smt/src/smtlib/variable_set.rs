@@ -14,7 +14,6 @@ use super::symbol::Symbol;
 pub(super) struct VariableSet(u32);
 
 impl VariableSet {
-    /// The set without members.
     pub(super) const EMPTY: VariableSet = VariableSet(0);
 }
 
@@ -44,7 +43,6 @@ struct Variable {
     alone: VariableSet,
 }
 
-/// All sets of an arena.
 #[derive(Clone, Debug, Default)]
 pub(super) struct VariableSets {
     variables: Vec<Variable>,
@@ -109,7 +107,6 @@ impl VariableSets {
         })
     }
 
-    /// The set of one variable.
     pub(super) fn single(&mut self, (name, sort): (Symbol, Sort)) -> VariableSet {
         let namesakes = self.find_named(name);
         if let Some(known) = self.list(namesakes).find(|it| it.sort == sort) {
@@ -149,7 +146,6 @@ impl VariableSets {
         }
     }
 
-    /// The variables of either set.
     pub(super) fn union(&mut self, a: VariableSet, b: VariableSet) -> VariableSet {
         if a == b || b == VariableSet::EMPTY {
             return a;

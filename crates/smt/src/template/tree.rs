@@ -67,7 +67,6 @@ impl Template {
         spans
     }
 
-    /// A term and its subterms.
     pub(super) fn subterms(&self, term: &Span) -> Vec<Span> {
         let mut terms = vec![term.clone()];
         let mut next = 0;

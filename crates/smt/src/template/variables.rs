@@ -18,7 +18,6 @@ impl Template {
         })
     }
 
-    /// The sorts of the declared variables.
     pub(super) fn declared_sorts(&self) -> Vec<Span> {
         let declarations = self.commands().into_iter().filter(|it| self.head(it) == "declare-fun");
         declarations.filter_map(|it| self.items(&it).pop()).collect()

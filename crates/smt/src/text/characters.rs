@@ -11,12 +11,10 @@ use msf_support::note;
 const SAVE_AS_UTF_8: &str =
     "save the file as UTF-8 (a compressed one must end in .gz, .xz or .zst)";
 
-/// What a character is a part of.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Region {
     Code,
     Comment,
-    /// A string literal of SMT-LIB.
     Literal,
     /// A quoted symbol of SMT-LIB, the text of an attribute, or a string of TOML.
     Quoted,

@@ -64,7 +64,6 @@ impl fmt::Display for Position {
     }
 }
 
-/// One script of a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub start: Position,

@@ -164,7 +164,6 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// The terms of this sort.
 pub(super) fn of_sort(terms: &[Sorted], sort: Sort) -> Vec<String> {
     terms.iter().filter(|(_, its)| *its == sort).map(|(text, _)| text.clone()).collect()
 }

@@ -11,7 +11,6 @@ use msf_support::random::pick;
 /// Most indices of a new sort are among these. The others are any number up to the last.
 const INDICES: [u32; 8] = [1, 2, 4, 8, 8, 16, 32, 64];
 const LARGEST_INDEX: u32 = 128;
-/// The most names in one sort.
 const LARGEST_SORT: u32 = 7;
 /// Guesses of an operator's indices. Few fit where a condition ties them together.
 const GUESSES: usize = 64;

@@ -148,7 +148,6 @@ fn stem(sort: Sort) -> String {
     })
 }
 
-/// Any array.
 fn any() -> Wanted {
     Wanted::Named(Symbol::new("Array"))
 }

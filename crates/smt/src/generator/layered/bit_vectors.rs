@@ -258,7 +258,6 @@ fn name() -> Symbol {
     Sort::bit_vec(1).expression().name
 }
 
-/// Any bit-vector.
 fn any() -> Wanted {
     Wanted::Named(name())
 }

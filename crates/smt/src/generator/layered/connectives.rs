@@ -6,7 +6,6 @@ use crate::smtlib::sort::Sort;
 use crate::smtlib::term::TermId;
 use msf_support::random::{below, chance, pick};
 
-/// The literals of a clause.
 const CLAUSE: usize = 3;
 
 /// Connects the predicates of a formula, and leaves at most `assertions` of them.

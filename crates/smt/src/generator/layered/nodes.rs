@@ -124,7 +124,6 @@ impl Nodes {
         }
     }
 
-    /// How many nodes have been made.
     pub(super) fn count(&self) -> usize {
         self.all.len()
     }

@@ -30,7 +30,6 @@ pub struct Preset {
 /// The name of that with strings.
 const OF_STRINGS: &str = "qf-slia";
 
-/// All of them.
 pub const PRESETS: &[Preset] = &[
     row("qf-bv", "QF_BV", "FuzzSMT: bit-vectors", &[BitVectors::of]),
     row(
@@ -81,7 +80,6 @@ const fn row(
 }
 
 impl Preset {
-    /// That of this name.
     pub fn named(name: &str) -> Option<&'static Preset> {
         PRESETS.iter().find(|preset| preset.name == name)
     }

@@ -12,14 +12,12 @@ use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, Parts, TermId};
 
-/// Variables of each sort.
 const VARIABLES: u128 = 2;
 /// The largest size. No run comes near it.
 pub(super) const LARGEST: usize = 12;
 /// What a further assertion adds to the size beside its own: as much as `and` would.
 const JOINING: usize = 2;
 
-/// The numbered scripts of a logic.
 #[derive(Debug)]
 pub(super) struct Ranking {
     logic: Symbol,
@@ -117,7 +115,6 @@ impl Ranking {
         2 * self.terms[BOOL][size]
     }
 
-    /// How many scripts have this size.
     pub(super) fn scripts(&self, size: usize) -> u128 {
         self.scripts[size]
     }

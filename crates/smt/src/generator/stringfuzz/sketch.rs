@@ -12,10 +12,8 @@ use msf_support::random::FuzzRng;
 
 /// What a script looks like, apart from the random choices in it.
 pub(super) trait Shape: Clone + Send + Sync + std::fmt::Debug + 'static {
-    /// The name of the kind of script.
     const NAME: &'static str;
 
-    /// Checks that the parameters fit together.
     fn check(&self) -> Result<(), InvalidParameters> {
         Ok(())
     }
@@ -74,32 +72,27 @@ pub(super) struct Sketch<'a> {
 }
 
 impl Sketch<'_> {
-    /// A new string variable.
     pub(super) fn variable(&mut self) -> TermId {
         let name = Symbol::new(&format!("var{}", self.variables.len()));
         self.variables.push(name);
         self.terms.constant(name, Sort::STRING)
     }
 
-    /// New string variables.
     pub(super) fn variables(&mut self, count: usize) -> Vec<TermId> {
         (0..count).map(|_| self.variable()).collect()
     }
 
-    /// A random string literal of this length.
     pub(super) fn random_string(&mut self, length: u32) -> TermId {
         characters(self.rng, &mut self.text, length as usize);
         self.terms.string(&self.text)
     }
 
-    /// A string literal.
     pub(super) fn string(&mut self, text: impl IntoIterator<Item = u32>) -> TermId {
         self.text.clear();
         self.text.extend(text);
         self.terms.string(&self.text)
     }
 
-    /// A numeral.
     pub(super) fn numeral(&mut self, value: u64) -> TermId {
         self.terms.numeral(value)
     }
@@ -116,7 +109,6 @@ impl Sketch<'_> {
         rest.iter().rev().fold(last, |joined, &term| self.apply(operator, &[term, joined]))
     }
 
-    /// Asserts a term.
     pub(super) fn assert(&mut self, term: TermId) {
         self.assertions.push(term);
     }

@@ -25,7 +25,6 @@ const OFF_TOPIC: f64 = 0.08;
 /// Digits are for the conversions between strings and integers.
 const ALPHABETS: [[char; 2]; 3] = [['a', 'b'], ['a', '0'], ['0', '1']];
 
-/// A random configuration of a random topic.
 pub(super) fn configuration(fragment: &Fragment, rng: &mut FuzzRng) -> StringGenerator {
     let topic = TOPICS[below(rng, TOPICS.len())];
     let mut kept = fragment.operators.clone();

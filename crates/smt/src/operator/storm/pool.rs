@@ -13,14 +13,12 @@ use crate::smtlib::sort::Sort;
 use crate::smtlib::term::{Head, TermId, Terms};
 use msf_support::random::{FuzzRng, below, chance};
 
-/// A formula and whether it holds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Formula {
     /// The formula, in the arena of the pools' script.
     pub term: TermId,
     /// Whether it holds under the assignment.
     pub holds: bool,
-    /// How deep connectives nest in it.
     pub depth: u32,
 }
 
@@ -90,7 +88,6 @@ impl Pools {
         &self.initial
     }
 
-    /// The constructed formulas.
     #[cfg(test)]
     pub(crate) fn constructed(&self) -> &[Formula] {
         &self.constructed

@@ -12,7 +12,6 @@ use msf_support::random::FuzzRng;
 /// as often. Bounds of `re.range` stay single characters.
 #[derive(Clone, Copy, Debug)]
 pub struct Multiply {
-    /// By what.
     pub factor: u32,
     /// A string that would be longer, or a loop that would repeat more often, stays as it is.
     pub most: u32,

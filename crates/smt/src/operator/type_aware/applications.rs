@@ -20,7 +20,6 @@ const MOST_SORTS: usize = 64;
 /// An operator or function at ground sorts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Application {
-    /// What stands at the head.
     pub(super) head: Head,
     /// The index vectors that it may have: one empty vector if it takes no indices.
     pub(super) indices: Vec<Vec<u32>>,

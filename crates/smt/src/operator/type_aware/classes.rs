@@ -10,7 +10,6 @@ use crate::smtlib::signature::table;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::Head;
 
-/// The rules of a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Classes {
     /// Per operator, what may stand in its place, and with how many arguments.
@@ -30,7 +29,6 @@ const ANY: Arity = Arity { least: 0, most: usize::MAX };
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{file}:{line}:{column}: {message}")]
 pub struct ClassesError {
-    /// The file's name.
     pub file: String,
     /// The line, from 1.
     pub line: usize,

@@ -20,7 +20,6 @@ pub(super) struct Expressions {
     of_sort: FxHashMap<Sort, Typed>,
 }
 
-/// The expressions of one sort.
 #[derive(Clone, Debug, Default)]
 struct Typed {
     /// Those that may stand anywhere.

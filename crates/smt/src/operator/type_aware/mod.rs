@@ -47,10 +47,8 @@ pub enum Way {
     Mixed,
 }
 
-/// How a chain is made.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// How a step changes the script.
     pub way: Way,
     /// Operators that take any number of arguments get more than their signature is written with,
     /// too.
@@ -132,7 +130,6 @@ impl<'a> Chain<'a> {
         }
     }
 
-    /// The script as it is.
     pub fn script(&self) -> &Script {
         &self.script
     }

@@ -163,7 +163,6 @@ impl<'a> OneStep<'a> {
         changes
     }
 
-    /// How many numbers there are.
     pub fn count(&self) -> u64 {
         self.count
     }

@@ -15,11 +15,8 @@ use msf_support::random::{FuzzRng, chance, pick};
 /// What may stand in an operator's place: an operator with its indices, or the other quantifier.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Alternative {
-    /// What stands at the head.
     pub(super) head: Head,
-    /// Its numeral indices.
     pub(super) indices: Vec<u32>,
-    /// How near it is.
     pub(super) nearness: Nearness,
 }
 

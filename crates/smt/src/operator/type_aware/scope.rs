@@ -20,7 +20,6 @@ pub(super) struct Scope {
 }
 
 impl Scope {
-    /// The scope at a position.
     pub(super) fn at(script: &Script, position: &Position) -> Self {
         let mut scope = Scope::default();
         let Some(Command::Assert(root)) = script.commands.get(position.command) else {

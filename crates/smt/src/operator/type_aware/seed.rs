@@ -58,7 +58,6 @@ impl Seed {
         Ok(Seed { script, fragment, logic, reading })
     }
 
-    /// The script as it is mutated.
     pub fn script(&self) -> &Script {
         &self.script
     }

@@ -51,7 +51,6 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
     }))
 }
 
-/// A string as a value.
 pub(super) fn value(code_points: &[u32]) -> Value {
     Value::String(Arc::from(code_points))
 }

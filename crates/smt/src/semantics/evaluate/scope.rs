@@ -32,7 +32,6 @@ impl Scopes {
         self.scopes.push(scope);
     }
 
-    /// Closes the innermost scope.
     pub(super) fn close(&mut self) {
         for name in self.scopes.pop().unwrap_or_default().names {
             if let Some(bindings) = self.bindings.get_mut(&name) {
@@ -46,7 +45,6 @@ impl Scopes {
         self.scopes.len() as u32
     }
 
-    /// What the name stands for.
     pub(super) fn get(&self, name: Symbol) -> Option<&Outcome> {
         self.bindings.get(&name)?.last().map(|(_, outcome)| outcome)
     }

@@ -78,7 +78,6 @@ impl<'a> Symbols<'a> {
         }
     }
 
-    /// Whether the script declares this name.
     pub(super) fn is_declared(&self, name: Symbol) -> bool {
         self.declared.contains_key(&name)
     }

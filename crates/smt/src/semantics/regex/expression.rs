@@ -70,12 +70,10 @@ impl Language {
         Language::new(Form::Word(text.chars().map(u32::from).collect()), Vec::new())
     }
 
-    /// What is done with the operands.
     pub fn form(&self) -> &Form {
         &self.0.form
     }
 
-    /// The operands in order.
     pub(crate) fn operands(&self) -> &[Language] {
         &self.0.operands
     }

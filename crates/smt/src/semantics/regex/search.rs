@@ -14,7 +14,6 @@ pub enum ReplaceError {
     /// The matches take too many steps to find.
     #[error(transparent)]
     GaveUp(#[from] GaveUp),
-    /// The result is too long.
     #[error(transparent)]
     TooLong(#[from] TooLong),
 }

@@ -34,12 +34,10 @@ impl Array {
         Array { index, element, default, entries }.normalised()
     }
 
-    /// The sort of indices.
     pub(crate) fn index_sort(&self) -> Sort {
         self.index
     }
 
-    /// The sort of elements.
     pub(crate) fn element_sort(&self) -> Sort {
         self.element
     }
@@ -54,7 +52,6 @@ impl Array {
         &self.entries
     }
 
-    /// The value at an index.
     pub fn select(&self, index: &Value) -> &Value {
         self.entries.get(index).unwrap_or(&self.default)
     }

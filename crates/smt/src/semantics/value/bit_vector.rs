@@ -29,7 +29,6 @@ impl BitVector {
         if integer.sign() == Sign::Minus { magnitude.negated() } else { magnitude }
     }
 
-    /// How many bits it has.
     pub fn width(&self) -> u32 {
         self.width
     }

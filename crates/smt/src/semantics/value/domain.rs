@@ -9,7 +9,6 @@ use crate::smtlib::sort::Sort;
 /// How many values a sort has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Count {
-    /// So many.
     Finite(u64),
     /// Infinitely many, or so many that nobody lists them.
     Large,
@@ -17,7 +16,6 @@ pub enum Count {
     Unknown,
 }
 
-/// How many values the sort has.
 pub fn count(sort: Sort) -> Count {
     if sort == Sort::BOOL {
         return Count::Finite(2);

@@ -34,7 +34,6 @@ pub enum Violation {
     /// A character beyond what both solvers read.
     #[error("a string literal holds the code point {0}, beyond {1}")]
     CodePoint(u32, u32),
-    /// A quantifier in a quantifier-free logic.
     #[error("a quantifier in the logic {0}")]
     Quantifier(Symbol),
     /// An uninterpreted function, or a recursive definition, in a logic without them.

@@ -9,7 +9,6 @@ use super::super::signature::{Reading, SortPattern, table};
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
 
-/// A name of the script being parsed.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct NameId(pub u32);
 

@@ -382,7 +382,6 @@ impl Parser<'_> {
         Ok(self.terms.intern(Parts::plain(head, sort, &[value])))
     }
 
-    /// That a term has a sort.
     pub(super) fn check_sort(
         &self,
         term: TermId,

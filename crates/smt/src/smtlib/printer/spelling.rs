@@ -48,9 +48,6 @@ pub(crate) fn spell_symbol(name: &str) -> Cow<'_, str> {
 }
 
 /// Writes `name` as an SMT-LIB symbol, with bars where a simple symbol could not carry it.
-///
-/// # Errors
-/// Those of `out`.
 pub fn write_symbol(out: &mut dyn fmt::Write, name: &str) -> fmt::Result {
     out.write_str(&spell_symbol(name))
 }

@@ -30,9 +30,6 @@ pub(super) enum Piece {
 
 impl Printer<'_> {
     /// Prints a term.
-    ///
-    /// # Errors
-    /// What the dialect cannot spell.
     pub(super) fn term(&mut self, root: TermId) -> Result<(), PrintError> {
         self.shallow(root, SHALLOW)
     }

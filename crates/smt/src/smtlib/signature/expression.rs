@@ -22,7 +22,6 @@ const DEEPEST: usize = 100;
 pub(super) type Fault = (usize, String);
 
 impl<'a> Expression<'a> {
-    /// The text of an atom.
     pub(super) fn atom(&self) -> Option<&'a str> {
         match self.shape {
             Shape::Atom(text) => Some(text),
@@ -30,7 +29,6 @@ impl<'a> Expression<'a> {
         }
     }
 
-    /// The items of a list.
     pub(super) fn list(&self) -> Option<&[Expression<'a>]> {
         match &self.shape {
             Shape::Atom(_) => None,
@@ -61,7 +59,6 @@ impl<'a> Expression<'a> {
     }
 }
 
-/// The s-expressions of a text.
 pub(super) fn expressions(text: &str) -> Result<Vec<Expression<'_>>, Fault> {
     let mut lexer = Lexer::new(text, false);
     let mut open = vec![(0, Vec::new())];

@@ -8,15 +8,12 @@ use super::{Op, Signature, Table};
 /// An operator at ground sorts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Instance {
-    /// The operator.
     pub op: Op,
     /// The index vectors that it may have at these sorts: one empty vector if it takes no indices.
     pub indices: Vec<Vec<u32>>,
     /// Parameter sorts; two if the operator takes any number of arguments.
     pub parameters: Vec<Sort>,
-    /// The result's sort.
     pub result: Sort,
-    /// The fewest arguments.
     pub minimum: usize,
     /// The most arguments; `None` if there is no bound.
     pub maximum: Option<usize>,

@@ -12,7 +12,6 @@ pub const MAX_VARIABLES: usize = 8;
 /// A numeral in an index position: a constant, a variable of the signature, or arithmetic on them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum IndexPattern {
-    /// This numeral.
     Numeral(u32),
     /// The numeral variable with this position in
     /// [`Signature::index_variables`](super::Signature::index_variables).
@@ -34,14 +33,7 @@ pub enum SortPattern {
     /// [`Signature::variables`](super::Signature::variables).
     Variable(u8),
     /// A compound sort: `(Array X Y)`, `(_ BitVec m)`.
-    Application {
-        /// The sort's name.
-        name: Symbol,
-        /// Its numeral indices.
-        indices: Vec<IndexPattern>,
-        /// Its argument sorts.
-        arguments: Vec<SortPattern>,
-    },
+    Application { name: Symbol, indices: Vec<IndexPattern>, arguments: Vec<SortPattern> },
 }
 
 /// A condition on the numerals of an indexed operator.
@@ -90,7 +82,6 @@ impl IndexPattern {
         })
     }
 
-    /// Whether the variable occurs in the pattern.
     pub(super) fn mentions(&self, variable: usize) -> bool {
         match self {
             IndexPattern::Numeral(_) => false,
