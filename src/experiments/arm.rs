@@ -52,7 +52,6 @@ pub(crate) struct Published {
     pub solvers: Vec<PublishedSolver>,
 }
 
-/// What a paper says of a solver.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct PublishedSolver {

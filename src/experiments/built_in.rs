@@ -12,7 +12,6 @@ use msf_support::storage::write_atomically;
 
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/experiments");
 
-/// Their names, in order.
 pub(crate) fn names() -> Vec<&'static str> {
     let specifications =
         FILES.files().filter_map(|file| file.path().to_str()?.strip_suffix(".toml"));

@@ -17,7 +17,6 @@ const COVERED: &str = "covered.bin";
 /// What it came to.
 const RESULT: &str = "coverage.json";
 
-/// A run's folder.
 #[derive(Clone, Debug)]
 pub(crate) struct CoverageRun {
     root: PathBuf,
@@ -47,7 +46,6 @@ pub(crate) struct Progress {
 /// What a run came to.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Measured {
-    /// The solver.
     pub solver: String,
     /// What it covered.
     pub totals: CoverageTotals,
@@ -57,7 +55,6 @@ pub(crate) struct Measured {
 }
 
 impl CoverageRun {
-    /// The run in `root`.
     pub(crate) fn new(root: &Path) -> Self {
         CoverageRun { root: root.to_owned() }
     }

@@ -11,48 +11,22 @@ use msf_support::storage::RecordError;
 pub(crate) enum ExperimentError {
     /// A file is no TOML of our keys.
     #[error("{path}: {source}")]
-    Parse {
-        /// The file.
-        path: PathBuf,
-        /// Line, column and reason.
-        source: Box<toml::de::Error>,
-    },
+    Parse { path: PathBuf, source: Box<toml::de::Error> },
     /// A spec that makes no sense.
     #[error("{path}: {reason}")]
-    Spec {
-        /// The file.
-        path: PathBuf,
-        /// What is wrong with it.
-        reason: String,
-    },
+    Spec { path: PathBuf, reason: String },
     #[error("there is no column `{name}`; choose from: {columns}")]
     NoColumn { name: String, columns: String },
     #[error("--columns and --spread are for the table `results`, which this experiment lacks")]
     NoResults,
-    /// The spec has no such scale.
     #[error("the experiment has no scale `{scale}`; it has {scales}: choose one with --scale")]
-    NoScale {
-        /// The scale that was asked for.
-        scale: String,
-        /// Those that there are.
-        scales: String,
-    },
+    NoScale { scale: String, scales: String },
     /// An arm's settings are out of range.
     #[error("arm `{arm}`: {source}")]
-    Config {
-        /// The arm.
-        arm: String,
-        /// What is wrong.
-        source: ConfigError,
-    },
+    Config { arm: String, source: ConfigError },
     /// An arm's hunts or triage cannot be.
     #[error("arm `{arm}`: {reason}")]
-    Arm {
-        /// The arm.
-        arm: String,
-        /// What is wrong.
-        reason: String,
-    },
+    Arm { arm: String, reason: String },
     /// The runs of an experiment of coverage, plants or reports cannot be.
     #[error("{0}")]
     Refused(String),
@@ -61,113 +35,54 @@ pub(crate) enum ExperimentError {
         "{path} used different seeds or a different solver build than the earlier runs: run the \
          experiment in a new folder"
     )]
-    Mixed {
-        /// The run.
-        path: PathBuf,
-    },
-    /// An arm's runs would not end.
+    Mixed { path: PathBuf },
     #[error(
         "arm `{arm}` would never end: give `solver-budget`, `budget`, `evaluations` or \
          `generations`"
     )]
-    Endless {
-        /// The arm.
-        arm: String,
-    },
-    /// An experiment without runs.
+    Endless { arm: String },
     #[error("an experiment needs 1 repeat or more")]
     NoRepeats,
     /// The last repeats would have no seed of their own.
     #[error("{repeats} repeats from seed {seed} on would overflow the seed; give a smaller seed")]
-    Seed {
-        /// The seed of the first repeat.
-        seed: u64,
-        /// How many there are.
-        repeats: u32,
-    },
-    /// There is no such task.
+    Seed { seed: u64, repeats: u32 },
     #[error("the experiment has {count} tasks, numbered from 0; there is no task {index}")]
-    NoTask {
-        /// The number that was asked for.
-        index: usize,
-        /// How many there are.
-        count: usize,
-    },
-    /// There is no run of this name.
+    NoTask { index: usize, count: usize },
     #[error(
         "the experiment has no run `{name}`; a run is named ARM/NNN or ARM/DEFECT/NNN, such as \
          default/001, and `experiment status --json` lists them"
     )]
-    NoSuchRun {
-        /// The name that was asked for.
-        name: String,
-    },
-    /// The folder is no experiment's.
+    NoSuchRun { name: String },
     #[error(
         "{path} is not an experiment: it has no experiment.toml; `experiment run SPEC --out \
          {path}` makes one"
     )]
-    NotAnExperiment {
-        /// The folder.
-        path: PathBuf,
-    },
+    NotAnExperiment { path: PathBuf },
     /// The folder holds no experiment, but is not empty; nothing in it was touched.
     #[error("{path} holds something other than an experiment; choose another folder for --out")]
-    Occupied {
-        /// The folder.
-        path: PathBuf,
-    },
-    /// The folder holds another experiment.
+    Occupied { path: PathBuf },
     #[error("{path} holds an experiment that differs in {what}; choose another folder for --out")]
-    Differs {
-        /// The folder.
-        path: PathBuf,
-        /// What differs.
-        what: String,
-    },
-    /// There is nothing to tabulate.
+    Differs { path: PathBuf, what: String },
     #[error("no run in {path} is finished yet; see `experiment status`")]
-    NothingFinished {
-        /// The folder.
-        path: PathBuf,
-    },
-    /// A command of Slurm is not there.
+    NothingFinished { path: PathBuf },
     #[error(
         "no program named {program} on the PATH: run this on a machine of the cluster where jobs \
          are submitted, or use --engine local"
     )]
-    NoSlurm {
-        /// The command.
-        program: String,
-    },
+    NoSlurm { program: String },
     /// A text that would end its line in the head of a batch script, so that the shell would run
     /// the rest.
     #[error("{0:?} cannot be passed to Slurm: remove its line breaks and other control characters")]
     NotOneLine(String),
-    /// A command of Slurm failed.
     #[error("Slurm's {program} failed: {reason}")]
-    Slurm {
-        /// The command.
-        program: String,
-        /// What it printed.
-        reason: String,
-    },
+    Slurm { program: String, reason: String },
     /// The record of jobs is not what we wrote.
     #[error(
         "{path} is damaged: {source}; see `squeue --me` for remaining jobs, then delete the file"
     )]
-    Jobs {
-        /// The file.
-        path: PathBuf,
-        /// What is wrong with it.
-        source: serde_json::Error,
-    },
-    /// Somebody else is submitting jobs of this experiment.
+    Jobs { path: PathBuf, source: serde_json::Error },
     #[error("another `experiment` command is submitting jobs of {path} now; wait until it is done")]
-    Submitting {
-        /// The folder.
-        path: PathBuf,
-    },
+    Submitting { path: PathBuf },
     /// A file cannot be read or written.
     #[error(transparent)]
     Record(#[from] RecordError),

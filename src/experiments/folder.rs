@@ -22,7 +22,6 @@ pub(crate) mod names {
     pub(crate) const LOCK: &str = "lock";
 }
 
-/// An experiment's folder with its plan.
 #[derive(Clone, Debug)]
 pub(crate) struct ExperimentFolder {
     root: PathBuf,
@@ -85,12 +84,10 @@ impl ExperimentFolder {
         Ok(Some(runs.filter(|run| RunDirectory::is_begun(run)).collect()))
     }
 
-    /// The folder.
     pub(crate) fn root(&self) -> &Path {
         &self.root
     }
 
-    /// The run directory of a task.
     pub(crate) fn run_of(&self, task: &Task<'_>) -> PathBuf {
         self.root.join(self.plan.kind.run_folder(task))
     }

@@ -15,7 +15,6 @@ use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_solvers::solver::answer::crash::place_of_crash;
 use msf_support::storage::{RecordError, RunDirectory, read_json, write_atomically};
 
-/// The folder of the hunt.
 const HUNT: &str = "hunt";
 /// The folder of the other reducer.
 const EXTERNAL: &str = "external";
@@ -25,7 +24,6 @@ const EXTERNAL_RECORD: &str = "external.json";
 /// What the version without the defect said.
 const REDISCOVERY: &str = "rediscovery.json";
 
-/// A run's folder.
 #[derive(Clone, Debug)]
 pub(crate) struct HuntRun {
     root: PathBuf,
@@ -64,12 +62,10 @@ pub(crate) struct Rediscovery {
 }
 
 impl HuntRun {
-    /// The run in `root`.
     pub(crate) fn new(root: &Path) -> Self {
         HuntRun { root: root.to_owned() }
     }
 
-    /// The folder of the hunt.
     pub(crate) fn hunt(&self) -> PathBuf {
         self.root.join(HUNT)
     }

@@ -201,7 +201,6 @@ pub(crate) struct HuntConfig {
     pub preset: &'static Preset,
     /// How they are shaped.
     pub formulas: Parameters,
-    /// STORM's bounds.
     pub bounds: Bounds,
     /// The part of the scripts that ask several times.
     pub incremental: f64,
@@ -344,7 +343,6 @@ fn resolved(settings: HuntSettings) -> Result<HuntConfig, String> {
 }
 
 impl Defect {
-    /// Makes relative paths relative to `folder`.
     pub(super) fn relative_to(&mut self, folder: &Path) {
         self.seeds.iter_mut().for_each(|seed| *seed = folder.join(&*seed));
     }

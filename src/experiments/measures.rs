@@ -32,7 +32,6 @@ pub(crate) struct RunMeasures {
     pub mean_complexity: f64,
     /// Scripts that were evaluated.
     pub evaluations: f64,
-    /// Generations after generation 0.
     pub generations: f64,
     /// Of the result set (see `run::hypervolume_of`); none without an instrumented target.
     pub hypervolume: Option<f64>,

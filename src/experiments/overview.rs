@@ -8,9 +8,7 @@ use super::{ExperimentError, ExperimentFolder, Phase, Task, TaskState};
 /// Where one run stands.
 #[derive(Clone, Debug)]
 pub(crate) struct Standing<'a> {
-    /// The run.
     pub(crate) task: Task<'a>,
-    /// What is done of it.
     pub(crate) state: TaskState,
     /// The part that is done, 0 to 1.
     pub(crate) fraction: f64,
@@ -35,7 +33,6 @@ pub(crate) struct Overview<'a> {
 }
 
 impl<'a> Overview<'a> {
-    /// Reads all states.
     pub(crate) fn read(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
         Self::read_again(folder, None)
     }
@@ -92,7 +89,6 @@ impl<'a> Overview<'a> {
         Duration::try_from_secs_f64(planned * pace).ok()
     }
 
-    /// Whether all tasks are finished.
     pub(crate) fn is_finished(&self) -> bool {
         self.count(Phase::Finished) == self.tasks.len()
     }

@@ -16,7 +16,6 @@ use super::{Arm, Compute, Defect, ExperimentError};
 pub(crate) struct Task<'a> {
     /// Its place among all tasks, from 0: repeat by repeat.
     pub(crate) index: usize,
-    /// The arm.
     pub(crate) arm: &'a Arm,
     /// What a hunt hunts for.
     pub(crate) defect: Option<&'a Defect>,
@@ -44,7 +43,6 @@ pub(crate) struct Plan {
     pub(crate) reproduces: String,
     /// Which tables to make.
     pub(crate) compute: Vec<Compute>,
-    /// The name of the scale.
     pub(crate) scale: String,
     /// The master seed of the first repeat.
     pub(crate) seed: u64,
@@ -89,7 +87,6 @@ impl Plan {
         order.enumerate().map(|(index, (arm, defect, repeat))| Task { index, arm, defect, repeat })
     }
 
-    /// The task with this index.
     pub(crate) fn task(&self, index: usize) -> Result<Task<'_>, ExperimentError> {
         let count = self.tasks().count();
         self.tasks().nth(index).ok_or(ExperimentError::NoTask { index, count })

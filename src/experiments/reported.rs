@@ -39,7 +39,6 @@ pub(crate) struct Reported {
     reports: Vec<Report>,
 }
 
-/// The facts of a public report.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Report {

@@ -91,7 +91,6 @@ pub(crate) struct Spec {
     /// What hunts hunt for.
     #[serde(default)]
     pub(crate) defect: Vec<Defect>,
-    /// The scales, by name.
     pub(crate) scale: BTreeMap<String, Scale>,
     /// What is compared, in the order of the tables.
     #[serde(default)]
@@ -175,7 +174,6 @@ impl Spec {
     }
 }
 
-/// The scale of this name.
 pub(super) fn scale_named<'a, S>(
     scales: &'a BTreeMap<String, S>,
     name: &str,

@@ -48,7 +48,6 @@ pub(crate) struct RunConfig {
     pub(crate) further_references: Vec<String>,
     /// The instrumented build of the target; none to do without coverage and traces.
     pub(crate) instrumented: Option<String>,
-    /// The variant of the search.
     pub(crate) variant: Variant,
     /// Whether scripts are screened.
     pub(crate) screens: bool,
@@ -60,7 +59,6 @@ pub(crate) struct RunConfig {
     pub(crate) crossover: f64,
     /// Mutation probability, 0 to 1.
     pub(crate) mutation: f64,
-    /// What offspring are mutated by.
     pub(crate) mutators: Mutators,
     /// CPU time of a timing run.
     pub(crate) limit: Duration,
@@ -90,7 +88,6 @@ pub(crate) struct RunConfig {
     pub(crate) coverage_mode: CoverageMode,
     /// When coverage scores are computed again.
     pub(crate) rescore: Rescore,
-    /// Confirmation of defects.
     pub(crate) confirm: Confirm,
     /// Whether the patterns of defects are learned, and kept out of what is bred.
     pub(crate) learn: bool,

@@ -63,7 +63,6 @@ const ADVANCE_MICROSECONDS: f64 = 20e6;
 const BREAKPOINT_SECONDS: f64 = 40e-6;
 const NEGLIGIBLE: f64 = 0.1;
 
-/// Evaluates scripts by screening them.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Screener<'a> {
     /// The form of the target that screens.

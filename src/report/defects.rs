@@ -9,7 +9,6 @@ use crate::fuzzing::record::{DefectRun, RecordedDefect};
 /// A suspicion that was not refuted.
 #[derive(Clone, Debug)]
 pub(super) struct Suspicion<'a> {
-    /// Its run.
     pub(super) run: &'a Run,
     /// What is recorded of it.
     pub(super) defect: &'a RecordedDefect,
@@ -35,7 +34,6 @@ pub(super) struct Timing<'a> {
 }
 
 impl Suspicion<'_> {
-    /// Whether it was confirmed.
     pub(super) fn is_confirmed(&self) -> bool {
         self.defect.record.state == DefectState::Confirmed
     }

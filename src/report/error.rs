@@ -7,45 +7,30 @@ use crate::experiments::ExperimentError;
 use crate::fuzzing::config::ConfigError;
 use msf_support::storage::RecordError;
 
-/// A report that cannot be made.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ReportError {
-    /// A folder holds neither a run nor an experiment.
     #[error(
         "{path} is neither a run directory (with config.toml and evaluations.csv), a folder \
          of those, nor an experiment (with runs/ARM/NNN); a triage has its reports in triage.md, a hunt in \
          findings/, and a comparison in compare.html"
     )]
-    NotResults {
-        /// The folder.
-        path: PathBuf,
-    },
-    /// An experiment in which no run has begun.
+    NotResults { path: PathBuf },
     #[error(
         "{path} holds no started run: expected run directories runs/ARM/NNN with evaluations.csv"
     )]
-    NoRuns {
-        /// The experiment's folder.
-        path: PathBuf,
-    },
+    NoRuns { path: PathBuf },
     /// An experiment whose runs have no generations to plot.
     #[error(
         "{path} is an experiment of {what}, which has no plots: `experiment tables {path}` has \
          its tables"
     )]
-    NoPlots {
-        /// The experiment's folder.
-        path: PathBuf,
-        /// What its runs are.
-        what: &'static str,
-    },
+    NoPlots { path: PathBuf, what: &'static str },
     /// A file of a run cannot be read, or the report cannot be written.
     #[error("{0}")]
     Record(#[from] RecordError),
     /// A run's configuration cannot be read.
     #[error("{0}")]
     Config(#[from] ConfigError),
-    /// An experiment cannot be read.
     #[error("{0}")]
     Experiment(#[from] ExperimentError),
     /// A picture cannot be made.

@@ -36,17 +36,14 @@ use study::Study;
 /// What was written, and about what.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Written {
-    /// The page.
     pub page: PathBuf,
     /// The LaTeX document, if the report is about an experiment.
     pub document: Option<PathBuf>,
-    /// The folder of the plots.
     pub plots: PathBuf,
     /// Names of the plots that were drawn.
     pub drawn: Vec<String>,
     /// Names of the plots for which there are no data, with the reason.
     pub missing: Vec<(String, String)>,
-    /// Arms that are compared.
     pub arms: usize,
     /// Runs that the report is about.
     pub runs: usize,

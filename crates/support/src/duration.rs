@@ -6,7 +6,6 @@
 
 use std::time::Duration;
 
-/// A text that is no duration.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("`{0}` is not a duration; write a number and a unit: 500ms, 5s, 10m, 24h, 1h30m")]
 pub struct DurationError(pub String);
@@ -21,9 +20,6 @@ const LONGEST: f64 = 1e5 * 86_400_000.0;
 
 /// Reads `5s`, `1.5s`, `10m`, `1h30m`, `500ms`, `2d`, `5min`, `1 h`. A number without a unit is
 /// refused: it would be a guess.
-///
-/// # Errors
-/// [`DurationError`] holds the text.
 pub fn parse_duration(text: &str) -> Result<Duration, DurationError> {
     let bad = || DurationError(text.to_owned());
     let mut rest = text.trim();
@@ -88,17 +84,11 @@ pub mod required {
     use serde::{Deserialize, Deserializer, Serializer, de::Error};
 
     /// Writes the text.
-    ///
-    /// # Errors
-    /// The serialiser's.
     pub fn serialize<S: Serializer>(duration: &Duration, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&format_duration(*duration))
     }
 
     /// Reads the text.
-    ///
-    /// # Errors
-    /// A text that is no duration.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Duration, D::Error> {
         parse_duration(&String::deserialize(deserializer)?).map_err(D::Error::custom)
     }

@@ -26,17 +26,11 @@ pub fn tallied(count: u64, thing: &str) -> String {
 
 /// Reads a number of the command line, in words that people know: of `NonZeroUsize`, or where 0 is
 /// refused later.
-///
-/// # Errors
-/// What is expected instead.
 pub fn positive<T: FromStr>(text: &str) -> Result<T, String> {
     text.parse().map_err(|_| "expected a whole number from 1".to_owned())
 }
 
 /// The same where 0 is a number too.
-///
-/// # Errors
-/// What is expected instead.
 pub fn whole<T: FromStr>(text: &str) -> Result<T, String> {
     text.parse().map_err(|_| "expected a whole number".to_owned())
 }

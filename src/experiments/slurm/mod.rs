@@ -94,7 +94,6 @@ pub(crate) struct Slurm {
     pub options: Options,
 }
 
-/// What was submitted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Submitted {
     /// The job array of the runs, and how many they are.

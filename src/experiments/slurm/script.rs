@@ -27,9 +27,7 @@ const TABLES_MEMORY: &str = "2G";
 pub(super) struct Batch<'a> {
     /// The folder of the experiment, absolute.
     pub(super) root: &'a Path,
-    /// The name of the job.
     pub(super) name: &'a str,
-    /// Its title.
     pub(super) title: &'a str,
     /// Numbers and names of the tasks, ascending.
     pub(super) tasks: &'a [(usize, String)],
@@ -65,7 +63,6 @@ impl Batch<'_> {
         )
     }
 
-    /// The script that writes the tables.
     pub(super) fn tables(&self) -> String {
         let Batch { root, name, worker, .. } = self;
         format!(

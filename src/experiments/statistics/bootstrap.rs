@@ -10,7 +10,6 @@ const RESAMPLES: usize = 10_000;
 /// The seed: the same runs give the same table.
 const SEED: u64 = 0x5eed;
 
-/// An interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Interval {
     /// Its lower end.

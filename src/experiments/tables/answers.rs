@@ -36,7 +36,6 @@ struct Counts {
 }
 
 impl<'a> Answered<'a> {
-    /// Reads them.
     pub(super) fn read(
         folder: &'a ExperimentFolder,
         hunts: &Hunts,
@@ -127,7 +126,6 @@ fn is_of(spec: &SolverSpec, name: &str) -> bool {
     })
 }
 
-/// Both tables.
 pub(super) fn tables(answered: &Answered<'_>) -> [Table; 2] {
     [answers(answered), findings(answered)]
 }

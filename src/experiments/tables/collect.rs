@@ -10,7 +10,6 @@ use crate::experiments::{Arm, ExperimentError, ExperimentFolder, Plan, RunMeasur
 /// The finished runs of one arm.
 #[derive(Clone, Debug)]
 pub(crate) struct ArmRuns<'a> {
-    /// The arm.
     pub(crate) arm: &'a Arm,
     /// Its runs: the repeat, the run directory, the numbers.
     pub(crate) runs: Vec<(u32, PathBuf, RunMeasures)>,
@@ -40,7 +39,6 @@ pub(crate) struct Collected<'a> {
 }
 
 impl<'a> Collected<'a> {
-    /// Reads them.
     pub(crate) fn read(
         folder: &'a ExperimentFolder,
         searches: &'a Searches,

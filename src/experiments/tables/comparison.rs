@@ -19,7 +19,6 @@ const COMPARED: [Measure; 8] = [
     Measure::EVALUATIONS,
 ];
 
-/// The tables.
 pub(super) fn tables(collected: &Collected<'_>) -> Vec<Table> {
     let measures = COMPARED.into_iter().chain(of_census(collected.searches));
     let mut tables = Vec::from_iter(distinct_table(collected));

@@ -103,7 +103,6 @@ impl CoverageUnit {
 
 type Pair<'a> = (&'a CoveringArm<'a>, &'a CoveringArm<'a>);
 
-/// All three tables.
 pub(super) fn tables(covering: &Covering<'_>) -> Result<[Table; 3], ExperimentError> {
     // Sets of different builds were refused when they were read.
     let beyond =

@@ -23,10 +23,8 @@ pub(super) struct Covering<'a> {
     runs: Vec<(Task<'a>, Measured)>,
 }
 
-/// What an arm covers.
 #[derive(Clone, Debug)]
 pub(super) struct CoveringArm<'a> {
-    /// The arm.
     pub(super) arm: &'a Arm,
     /// By the repeats in which it is finished, or all its parts are.
     pub(super) repeats: BTreeMap<u32, Sum>,
@@ -51,7 +49,6 @@ impl CoveringArm<'_> {
 }
 
 impl<'a> Covering<'a> {
-    /// Reads them.
     pub(super) fn read(folder: &'a ExperimentFolder) -> Result<Self, ExperimentError> {
         let plan = &folder.plan;
         let mut runs: Vec<(Task<'_>, Measured)> = Vec::new();
@@ -81,7 +78,6 @@ impl<'a> Covering<'a> {
         format!("{} of {} runs are finished", self.runs.len(), self.plan.tasks().count())
     }
 
-    /// The solver.
     pub(super) fn solver(&self) -> &str {
         self.runs.first().map_or("", |(_, measured)| &measured.solver)
     }

@@ -90,7 +90,6 @@ impl<'a> Reduced<'a> {
     }
 }
 
-/// The table.
 pub(super) fn table(hunted: &Hunted<'_>) -> Table {
     let mut all = Vec::new();
     for defect in &hunted.hunts.defects {

@@ -22,7 +22,6 @@ const SPREADS: [Spread; 3] = [
     ("Nearest neighbour", "nearest_distance", 3, distance_to_nearest),
 ];
 
-/// The table.
 pub(super) fn table(collected: &Collected<'_>) -> Result<Table, ExperimentError> {
     let mut fronts: BTreeMap<&str, Vec<Vec<Point>>> = BTreeMap::new();
     for arm in &collected.arms {

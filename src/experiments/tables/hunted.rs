@@ -21,9 +21,7 @@ pub(super) struct Hunted<'a> {
 /// A hunt that came to its end.
 #[derive(Clone, Debug)]
 pub(super) struct FinishedHunt<'a> {
-    /// Which it is.
     pub(super) task: Task<'a>,
-    /// What it hunted for.
     pub(super) defect: &'a Defect,
     /// Whether it found that.
     pub(super) found: bool,
@@ -54,7 +52,6 @@ impl FinishedHunt<'_> {
 }
 
 impl<'a> Hunted<'a> {
-    /// Reads them.
     pub(super) fn read(
         folder: &'a ExperimentFolder,
         hunts: &'a Hunts,

@@ -7,12 +7,10 @@ use crate::experiments::statistics::mean;
 use msf_support::markdown::{plain, plain_cell};
 use msf_support::{number, spreadsheet};
 
-/// A table.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Table {
     /// Its name in files.
     pub name: String,
-    /// Its title.
     pub title: String,
     /// What the reader must know to read it: one paragraph, which may hold names from the
     /// specification.
@@ -28,7 +26,6 @@ pub(crate) struct Table {
 }
 
 impl Table {
-    /// A table without columns.
     pub(in crate::experiments) fn new(name: &str, title: &str, note: &str) -> Table {
         Table { name: name.into(), title: title.into(), note: note.into(), ..Table::default() }
     }
@@ -38,7 +35,6 @@ impl Table {
         Table::new("runs", "", "")
     }
 
-    /// The CSV file.
     pub(crate) fn csv(&self) -> Vec<u8> {
         spreadsheet::csv(&self.columns, &self.records)
     }
@@ -88,7 +84,6 @@ impl Format {
         }
     }
 
-    /// One table.
     pub(crate) fn of(self, table: &Table) -> String {
         match self {
             Format::Markdown => markdown(table),

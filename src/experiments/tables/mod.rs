@@ -37,7 +37,6 @@ use collect::Collected;
 use covering::Covering;
 use hunted::Hunted;
 
-/// The tables of an experiment.
 #[derive(Clone, Debug)]
 pub(crate) struct Tables {
     /// The numbers of each run. It is written as CSV alone.

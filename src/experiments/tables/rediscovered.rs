@@ -6,7 +6,6 @@ use super::layout::Table;
 use crate::experiments::Defect;
 use msf_support::number::counted;
 
-/// The table.
 pub(super) fn table(hunted: &Hunted<'_>) -> Table {
     let known: Vec<&Defect> =
         hunted.hunts.defects.iter().filter(|defect| defect.fixed.is_some()).collect();

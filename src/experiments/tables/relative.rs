@@ -14,7 +14,6 @@ const MEASURES: [(Measure, &str); 3] = [
     (Measure::MEAN_T_SCORE, "mean_t_score_relative"),
 ];
 
-/// The table.
 pub(super) fn table(collected: &Collected<'_>) -> Table {
     let runs = collected
         .arms

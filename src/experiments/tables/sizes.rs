@@ -64,7 +64,6 @@ fn medians(sizes: impl Iterator<Item = ScriptSize>) -> Option<Size> {
     Some([of(0)?, of(1)?, of(2)?])
 }
 
-/// The table.
 pub(super) fn table(hunted: &Hunted<'_>) -> Table {
     let arms: Vec<&Arm> = hunted.plan.arms.iter().filter(|arm| arm.hunt.minimises()).collect();
     let mut all = Vec::new();

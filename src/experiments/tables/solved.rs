@@ -21,7 +21,6 @@ const SHARES: [Share; 2] = [
     (Measure::SOLVED, "solved_percent", "paper_solved_percent", |paper| paper.solved),
 ];
 
-/// The table.
 pub(super) fn table(collected: &Collected<'_>) -> Table {
     let limit = format_duration(collected.searches.measure_limit);
     let title = "How much of the result sets the target solves (RQ1, Fig. 3)";

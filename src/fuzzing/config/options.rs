@@ -37,18 +37,14 @@ pub(crate) struct RunOptions {
     pub(crate) further_references: Option<Vec<String>>,
     /// The instrumented build of the target, for coverage and traces.
     pub(crate) instrumented: Option<String>,
-    /// The variant of the search.
     pub(crate) variant: Option<Variant>,
     /// Whether scripts are screened, where that is not as the variant has it.
     #[serde(rename = "ladder")]
     pub(crate) screens: Option<bool>,
     /// The master seed.
     pub(crate) seed: Option<u64>,
-    /// Population size.
     pub(crate) population: Option<u32>,
-    /// Crossover probability.
     pub(crate) crossover: Option<f64>,
-    /// Mutation probability.
     pub(crate) mutation: Option<f64>,
     /// What offspring are mutated by, where it is not what the variant has.
     pub(crate) mutators: Option<Mutators>,
@@ -80,16 +76,12 @@ pub(crate) struct RunOptions {
     pub(crate) theories: Option<Vec<PathBuf>>,
     /// Which lines of a trace are compared.
     pub(crate) trace_lines: Option<TraceLines>,
-    /// Observed runs.
     #[serde(default)]
     pub(crate) observe: ObserveSettings,
-    /// Traces.
     #[serde(default)]
     pub(crate) trace: TraceSettings,
-    /// The coverage archive.
     #[serde(default)]
     pub(crate) coverage: CoverageSettings,
-    /// Confirmation of defects.
     #[serde(default)]
     pub(crate) confirm: ConfirmSettings,
     /// Whether the patterns of defects are learned during the run, and kept out of what is bred;

@@ -66,7 +66,6 @@ pub(crate) enum Mutators {
 pub(crate) struct Resolved {
     /// The target's dialect: final populations are written in it.
     pub target_dialect: Dialect,
-    /// The reference's dialect.
     pub reference_dialect: Dialect,
     /// The logic that scripts set.
     pub logic: String,
@@ -90,7 +89,6 @@ pub(crate) struct Stop {
     pub solver_budget: Option<Duration>,
     /// Generations after generation 0.
     pub generations: Option<u32>,
-    /// Evaluations.
     pub evaluations: Option<u64>,
     /// Generations without a better mean t-score.
     pub stagnation: Option<u32>,

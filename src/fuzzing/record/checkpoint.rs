@@ -9,7 +9,6 @@ use msf_support::storage::{RecordError, RunDirectory, if_there, names};
 /// A checkpoint as it lies in the file: the state, and the encoded archive.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Checkpoint {
-    /// The state.
     pub record: CheckpointRecord,
     /// [`Archive::encode`](msf_solvers::coverage::Archive::encode) of the archive.
     pub archive: Vec<u8>,

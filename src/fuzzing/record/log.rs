@@ -43,7 +43,6 @@ pub(crate) struct Recorded {
 /// Where a run stopped within a generation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StoppedWithin {
-    /// The generation.
     pub generation: u32,
     /// The scripts of it that were evaluated.
     pub evaluated: BTreeSet<u32>,
@@ -199,7 +198,6 @@ impl ObservationLog {
         })
     }
 
-    /// How many evaluations it holds.
     pub(crate) fn evaluations(&self) -> usize {
         self.evaluations.len()
     }

@@ -49,7 +49,6 @@ pub(crate) fn read_members(root: &Path, is_over: bool) -> Result<Vec<u32>, Recor
 /// A suspicion with what its folder holds.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct RecordedDefect {
-    /// The folder.
     pub folder: PathBuf,
     /// Where the suspicion stands.
     pub record: DefectRecord,

@@ -130,7 +130,6 @@ impl Recorder {
         })
     }
 
-    /// The run directory.
     pub(crate) fn directory(&self) -> &RunDirectory {
         &self.directory
     }

@@ -19,7 +19,6 @@ pub(super) struct Cell {
 }
 
 impl Cell {
-    /// The cell of a script of this complexity.
     pub(super) fn of(script: &Script, complexity: u64) -> Self {
         let culprits = symbolic_operators(script).into_iter().map(Op::index).collect();
         Cell { culprits, size: complexity.max(1).ilog2() }

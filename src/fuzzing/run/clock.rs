@@ -57,7 +57,6 @@ impl Clock {
         self.before.solver_seconds += share * taken.solver_seconds;
     }
 
-    /// Adds CPU seconds of a confirmation.
     pub(super) fn add_confirmation(&mut self, seconds: f64) {
         self.confirm_seconds += seconds;
     }

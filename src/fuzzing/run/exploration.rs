@@ -20,7 +20,6 @@ use super::setup::Setup;
 pub(super) struct Exploration {
     pub(super) reach: Reach,
     corpus: Corpus,
-    /// The scripts of the corpus.
     pub(super) scripts: BTreeMap<u32, Archived>,
     /// One row for each generation.
     pub(super) history: Vec<BlocksRow>,

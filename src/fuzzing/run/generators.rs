@@ -37,7 +37,6 @@ impl Generators {
         }
     }
 
-    /// Makes fresh scripts.
     pub(crate) fn fresh(&self) -> &dyn Generator {
         match &self.swarm {
             Some(swarm) => swarm,

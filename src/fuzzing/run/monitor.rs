@@ -22,7 +22,6 @@ pub(crate) enum Doing {
 pub(crate) struct Progress {
     /// The generation that is evaluated.
     pub generation: u32,
-    /// Evaluations so far.
     pub evaluations: u64,
     /// Confirmed defects so far, one for each cause.
     pub defects: u64,
@@ -32,7 +31,6 @@ pub(crate) struct Progress {
     pub candidates: u64,
     /// Those candidates whose cause is known.
     pub explained: u64,
-    /// Candidates so far that are refuted.
     pub refuted: u64,
     /// Evaluations that say nothing: the target refused the script, or somebody killed it.
     pub invalid: u64,

@@ -23,11 +23,9 @@ const NEARLY_ALL: f64 = 0.9;
 /// Why a run gives nothing to compare.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Broken {
-    /// The solver refused the script.
     Refused,
     /// It died of it: a finding, but not of this search.
     Crashed,
-    /// Somebody killed it.
     Killed,
     /// This program itself failed.
     Failed,

@@ -16,14 +16,12 @@ use msf_support::storage::{RecordError, names};
 /// How a run ended.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Report {
-    /// Why it stopped.
     pub reason: StopReason,
     /// The run in numbers.
     pub summary: Summary,
 }
 
 impl FuzzRun<'_> {
-    /// Writes the results.
     pub(super) fn finish(&self, reason: StopReason) -> Result<Report, FuzzRunError> {
         let population = &self.state.population;
         let scripts: BTreeMap<String, String> = population

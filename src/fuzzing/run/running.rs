@@ -16,7 +16,6 @@ use crate::defects::store::{Prober, Store};
 use crate::fuzzing::record::{ObservationLog, Recorder, ScriptLog};
 use msf_solvers::evaluate::evaluation::Observation;
 
-/// A run.
 pub(crate) struct FuzzRun<'a> {
     pub(crate) setup: Setup<'a>,
     pub(crate) recorder: Recorder,

@@ -158,7 +158,6 @@ impl State {
         of_schedule.chain(of_balance).for_each(|ledger| ledger.credit(firsts));
     }
 
-    /// The generation to come.
     pub(crate) fn next_generation(&self) -> u32 {
         self.generation.map_or(0, |generation| generation + 1)
     }
@@ -180,7 +179,6 @@ impl State {
         positions.into_iter().map(|it| self.population[it].bred()).collect()
     }
 
-    /// The scripts of all unfinished generations.
     pub(super) fn unfinished_scripts(&self) -> impl Iterator<Item = &BredScript> {
         self.unfinished.iter().flatten().map(Arc::as_ref)
     }

@@ -60,7 +60,6 @@ pub(super) fn timeouts(population: &[Member], limit: Duration) -> u64 {
     population.iter().filter(timed_out).count() as u64
 }
 
-/// The hypervolume of a population.
 pub(super) fn hypervolume_of_population(population: &[Member], limit: Duration) -> f64 {
     let of = |member: &Member| {
         (member.known.evaluated.t_score, member.known.lines(), member.known.evaluated.complexity)

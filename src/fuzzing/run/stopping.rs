@@ -6,7 +6,6 @@ use super::clock::Clock;
 use super::running::FuzzRun;
 use super::setup::Source;
 
-/// Why a run stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum StopReason {
     /// The budget of wall time, or that of solver time, is used up.

@@ -75,9 +75,7 @@ pub(crate) enum What {
 /// One thing with its look.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Mark {
-    /// The thing.
     pub what: What,
-    /// Its colour.
     pub ink: Ink,
     /// 0 (invisible) to 1.
     pub opacity: f64,
@@ -272,7 +270,6 @@ impl Canvas {
         Canvas { width, height, area, marks: Rc::clone(&self.marks) }
     }
 
-    /// What was drawn.
     pub(crate) fn finish(self) -> Drawing {
         Drawing { width: self.width, height: self.height, marks: self.marks.take() }
     }

@@ -38,7 +38,6 @@ pub(crate) struct Axis {
 }
 
 impl Axis {
-    /// An axis.
     pub(crate) fn new(title: impl Into<String>, scale: Scale) -> Self {
         Axis { title: title.into(), scale, names: Vec::new() }
     }
@@ -64,7 +63,6 @@ pub(crate) enum Swatch {
     Bar(Ink, f64),
 }
 
-/// A legend's entry.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Entry {
     pub swatch: Swatch,
@@ -142,7 +140,6 @@ impl Chart {
         Chart { canvas, frame: Frame { left, top, right, bottom }, plot, x: x.scale, y: y.scale }
     }
 
-    /// What was drawn.
     pub(crate) fn finish(self) -> Drawing {
         self.canvas.finish()
     }

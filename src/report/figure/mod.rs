@@ -13,7 +13,6 @@ pub(crate) mod svg;
 pub(crate) use crate::experiments::tables::Table as Data;
 use canvas::Drawing;
 
-/// A plot.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Figure {
     /// Its name in file names and links: letters, digits and hyphens.

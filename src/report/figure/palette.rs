@@ -12,7 +12,6 @@ pub(crate) enum Ink {
     Text,
     /// Text and lines of less weight.
     Muted,
-    /// Grid lines.
     Grid,
     /// The page behind the plot.
     Paper,
@@ -94,7 +93,6 @@ impl Ink {
 /// A line's look.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Stroke {
-    /// Its colour.
     pub ink: Ink,
     /// Its width, figure units.
     pub width: f64,
@@ -105,12 +103,10 @@ pub(crate) struct Stroke {
 }
 
 impl Stroke {
-    /// A solid line.
     pub(crate) fn solid(ink: Ink, width: f64) -> Self {
         Stroke { ink, width, dash: None, opacity: 1.0 }
     }
 
-    /// The same with dashes.
     pub(crate) fn dashed(self, dash: Option<(f64, f64)>) -> Self {
         Stroke { dash, ..self }
     }
@@ -151,7 +147,6 @@ pub(crate) enum Shape {
 }
 
 impl Shape {
-    /// The shape of the series of this number.
     pub(crate) fn of_series(series: usize) -> Self {
         use Shape::{Circle, Diamond, Pentagon, Spark, Square, Star, Triangle, Turned};
 

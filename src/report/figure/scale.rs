@@ -19,7 +19,6 @@ pub(crate) enum Layout {
 /// An axis's range and layout.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Scale {
-    /// The layout.
     pub layout: Layout,
     /// The least value.
     pub low: f64,
@@ -27,7 +26,6 @@ pub(crate) struct Scale {
     pub high: f64,
 }
 
-/// A tick of an axis.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Tick {
     /// Where it stands.

@@ -192,7 +192,6 @@ pub(super) fn rate_figure(study: &Study, width: f64) -> Figure {
     figure(study, &RATE, width)
 }
 
-/// The figures.
 pub(super) fn figures(study: &Study, width: f64) -> Vec<Figure> {
     let counts = study.runs().any(|run| run.total_lines().is_some() || run.generations.is_empty());
     // Where nothing counted lines there is nothing to say of them.

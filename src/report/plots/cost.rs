@@ -32,7 +32,6 @@ fn parts(arm: &Arm) -> [f64; 3] {
         .fold([0.0; 3], |all, one| std::array::from_fn(|part| all[part] + one[part]))
 }
 
-/// The figure.
 pub(super) fn time_figure(study: &Study, width: f64) -> Figure {
     let arms: Vec<[f64; 3]> = study.arms.iter().map(parts).collect();
     let empty = arms.iter().flatten().all(|seconds| *seconds == 0.0);

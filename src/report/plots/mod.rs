@@ -60,7 +60,6 @@ impl Plots {
         }
     }
 
-    /// All of them, in order.
     pub(super) fn all(&self) -> impl Iterator<Item = &Figure> {
         let Plots { leading, projections, convergence, causes, sweeps, scatter, operators, cost } =
             self;
@@ -70,12 +69,10 @@ impl Plots {
     }
 }
 
-/// The legend of an arm's line.
 fn line_entry(arm: usize, name: &str) -> Entry {
     Entry { swatch: Swatch::Line(arm_stroke(arm)), label: name.to_owned() }
 }
 
-/// The legend of an arm's marker.
 fn marker_entry(arm: usize, name: &str) -> Entry {
     Entry {
         swatch: Swatch::Marker(Shape::of_series(arm), Ink::Series(arm)),

@@ -19,7 +19,6 @@ const MARK: f64 = 8.0;
 
 /// What is counted: its title, how many did it, and of how many.
 pub(in crate::report) struct Share {
-    /// The panel's title.
     pub(in crate::report) title: &'static str,
     /// How many did.
     pub(in crate::report) successes: fn(&OperatorYield) -> usize,
@@ -43,12 +42,10 @@ pub(in crate::report) const SHARES: [Share; 4] = [
     },
 ];
 
-/// The yields of each arm.
 fn by_arm(study: &Study) -> Vec<Vec<OperatorYield>> {
     study.arms.iter().map(|arm| operator_yields(arm.runs.iter())).collect()
 }
 
-/// The figure.
 pub(super) fn figure(study: &Study, width: f64) -> Figure {
     let yields = by_arm(study);
     let rows = operator_yields(study.runs());

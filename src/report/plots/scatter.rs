@@ -25,7 +25,6 @@ fn evaluations(study: &Study) -> Vec<(f64, f64)> {
     rows.map(|row| (row.target_seconds.max(LEAST), row.reference_seconds.max(LEAST))).collect()
 }
 
-/// The figure.
 pub(super) fn figure(study: &Study, width: f64) -> Figure {
     let points = evaluations(study);
     let (target, reference) = study.short_solvers();

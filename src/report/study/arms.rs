@@ -33,11 +33,9 @@ pub(crate) struct Arm {
 /// An experiment with its plan.
 #[derive(Clone, Debug)]
 pub(crate) struct Experiment {
-    /// The folder.
     pub folder: ExperimentFolder,
     /// The plan's file.
     pub path: PathBuf,
-    /// Its text.
     pub text: String,
 }
 
@@ -234,7 +232,6 @@ impl Study {
         }
     }
 
-    /// Whether arms are compared.
     pub(crate) fn compares(&self) -> bool {
         self.arms.len() > 1
     }

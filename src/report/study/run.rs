@@ -171,7 +171,6 @@ impl Run {
         })
     }
 
-    /// The evaluation of a script.
     pub(crate) fn evaluation(&self, id: u32) -> Option<&EvaluationRow> {
         self.by_id.get(&id).map(|index| &self.evaluations[*index])
     }
@@ -250,7 +249,6 @@ fn result_set(root: &Path) -> Result<Vec<ResultRow>, ReportError> {
 }
 
 impl ResultRow {
-    /// Whether the target answered.
     pub(crate) fn target_solved(&self) -> bool {
         is_solved_as_recorded(&self.target_result)
     }
@@ -260,7 +258,6 @@ impl ResultRow {
         ran_out_as_recorded(&self.target_result, self.target_seconds, self.limit_seconds)
     }
 
-    /// Whether the reference answered.
     pub(crate) fn reference_solved(&self) -> bool {
         is_solved_as_recorded(&self.reference_result)
     }

@@ -20,7 +20,6 @@ pub(crate) struct Triaged {
     pub stopped: Option<String>,
 }
 
-/// One distinct defect.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 pub(crate) struct Distinct {
     pub number: usize,

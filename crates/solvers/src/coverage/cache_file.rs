@@ -65,7 +65,6 @@ fn load(path: &Path) -> Result<Option<Vec<u8>>, CoverageError> {
     Ok(Some(plain))
 }
 
-/// Appends an array.
 pub(crate) fn push_array(bytes: &mut Vec<u8>, array: &[u32]) {
     bytes.extend((array.len() as u64).to_le_bytes());
     bytes.extend(array.iter().flat_map(|number| number.to_le_bytes()));

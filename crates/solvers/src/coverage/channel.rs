@@ -64,9 +64,6 @@ impl CounterChannel {
     ///
     /// The first run of a build also tells where its counters are (some megabytes); what `map` has
     /// learnt so is not asked for again.
-    ///
-    /// # Errors
-    /// [`CoverageError::Channel`] when the system gives no shared memory.
     pub fn new(map: &CoverageMap) -> Result<Self, CoverageError> {
         let descriptor =
             patiently(|| Ok(memfd_create(c"mulstringfuzz-counters", MFdFlags::MFD_CLOEXEC)?));
@@ -84,9 +81,6 @@ impl CounterChannel {
     }
 
     /// The descriptor once more, to hand over to the process that inherits it.
-    ///
-    /// # Errors
-    /// [`CoverageError::Channel`] when there are no descriptors left.
     pub fn inheritable(&self) -> Result<OwnedFd, CoverageError> {
         patiently(|| self.object.as_fd().try_clone_to_owned()).map_err(CoverageError::Channel)
     }

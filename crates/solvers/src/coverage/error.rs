@@ -11,9 +11,7 @@ pub enum CoverageError {
     Io {
         /// What was attempted: `read`, `write`, `list`.
         action: &'static str,
-        /// The file or folder.
         path: PathBuf,
-        /// The reason.
         source: std::io::Error,
     },
     /// A notes or data file was written by another compiler version than GCC 12 to 15.
@@ -31,16 +29,13 @@ pub enum CoverageError {
     /// A file does not follow its format.
     #[error("{} is not a valid {kind} file: {reason} at byte {offset}", path.display())]
     Corrupt {
-        /// The file.
         path: PathBuf,
         /// `gcno` or `gcda`.
         kind: &'static str,
-        /// What is wrong.
         reason: &'static str,
         /// Where, in bytes from the start.
         offset: usize,
     },
-    /// The folder holds no notes files.
     #[error("no .gcno files under {}: build the solver there with --coverage", .0.display())]
     NoNotes(PathBuf),
     /// The counters belong to a build whose notes are not those of the map.
@@ -57,7 +52,6 @@ pub enum CoverageError {
     /// The program left no counters in the shared memory object.
     #[error("the program did not share its counters: {0}")]
     NotShared(&'static str),
-    /// The shared memory object could not be made or read.
     #[error("the shared memory object for the counters failed")]
     Channel(#[source] std::io::Error),
     /// What is covered of one build was to be compared with what is covered of another.

@@ -70,7 +70,6 @@ impl FlowMap {
         self.functions as usize
     }
 
-    /// Number of branches.
     pub fn branches(&self) -> usize {
         self.branch_start.last().map_or(0, |&end| end as usize)
     }

@@ -12,7 +12,6 @@ const TAG_OBJECT_SUMMARY: u32 = 0xa100_0000;
 /// The version stamp of files that we write without notes to take it from: GCC 12.2.
 const DEFAULT_VERSION: u32 = u32::from_be_bytes(*b"B22*");
 
-/// A function of a data file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FunctionData {
     /// Identifies the function within its unit.
@@ -21,11 +20,9 @@ pub struct FunctionData {
     pub line_checksum: u32,
     /// Checksum of its flow graph.
     pub graph_checksum: u32,
-    /// Its counters.
     pub counters: Vec<u64>,
 }
 
-/// A data file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Data {
     /// Whose data this is: the unit's stamp.

@@ -34,7 +34,6 @@ pub struct Notes {
     pub functions: Vec<Function>,
 }
 
-/// A function of a translation unit.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Function {
     /// Identifies the function within its unit.
@@ -49,9 +48,7 @@ pub struct Function {
     pub artificial: bool,
     /// Index of its source file.
     pub source: u32,
-    /// First line.
     pub start_line: u32,
-    /// Last line.
     pub end_line: u32,
     /// Number of basic blocks; block 0 is the entry, block 1 the exit.
     pub blocks: u32,
@@ -77,7 +74,6 @@ pub struct Arc {
 /// Lines of one source file that belong to a block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Location {
-    /// The block.
     pub block: u32,
     /// Index of the source file.
     pub source: u32,

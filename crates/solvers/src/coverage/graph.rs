@@ -27,7 +27,6 @@ pub(crate) struct Sum {
 }
 
 impl Sum {
-    /// Adds `factor` times `form`.
     pub(crate) fn add(&mut self, form: &Form, factor: i32) {
         for &(counter, coefficient) in form {
             let index = counter as usize;
@@ -146,12 +145,10 @@ impl Solved<'_> {
         real.filter(move |_| branches).map(|arc| &self.arcs[arc])
     }
 
-    /// The block that `arc` comes from.
     pub(crate) fn from(&self, arc: u32) -> u32 {
         self.function.arcs[arc as usize].from
     }
 
-    /// The block that `arc` goes to.
     pub(crate) fn to(&self, arc: u32) -> u32 {
         self.function.arcs[arc as usize].to
     }

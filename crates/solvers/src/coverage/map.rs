@@ -46,7 +46,6 @@ pub struct CoverageMap {
     layouts: Mutex<HashMap<u64, Arc<Layout>>>,
 }
 
-/// A translation unit of the build.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Unit {
     pub(crate) identity: Identity,

@@ -24,7 +24,6 @@ pub(super) struct Counting<'a> {
     storage: CounterStorage,
 }
 
-/// Where the counters are.
 enum CounterStorage {
     Memory(CounterChannel),
     /// `GCOV_PREFIX` of the run: a folder of its own, since it must outlive the run's scratch

@@ -35,9 +35,7 @@ pub enum Origin {
     Seed(String),
     /// A generator: in generation 0, as an immigrant later on, or where breeding found nothing new.
     Generated,
-    /// Crossover of two parents.
     Crossover,
-    /// Mutation of one parent.
     Mutation,
     /// Crossover of two parents, then mutation.
     CrossoverMutation,
@@ -59,7 +57,6 @@ impl Origin {
 /// One test case and its descent, before any solver has seen it (paper, section III.B).
 #[derive(Clone, Debug)]
 pub struct BredScript {
-    /// Its number.
     pub id: ScriptId,
     /// The generation in which it was made; 0 is the initial population.
     pub generation: u32,
@@ -101,7 +98,6 @@ pub struct Timed {
     pub answer: Answer,
     /// CPU seconds (user and system) of the solver's whole process group.
     pub cpu_seconds: f64,
-    /// Seconds on the wall clock.
     pub wall_seconds: f64,
     /// The largest resident size that the solver reached, in bytes.
     pub peak_memory_bytes: u64,
@@ -194,9 +190,7 @@ pub struct Observation {
 /// oracle and for what searches are compared by; a search pays for those that it looks at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Needs {
-    /// The timing run of the reference.
     pub reference: bool,
-    /// The observed runs.
     pub observed: bool,
 }
 

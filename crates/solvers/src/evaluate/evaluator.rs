@@ -24,18 +24,13 @@ const FRUGAL: f64 = 0.125;
 /// is an answer.
 #[derive(Debug, thiserror::Error)]
 pub enum EvaluateError {
-    /// The user interrupted.
     #[error("interrupted")]
     Interrupted,
     /// A solver could not be run.
     #[error(transparent)]
     Process(#[from] ProcessError),
-    /// The solver was not built for coverage.
     #[error("{solver} is not instrumented for coverage")]
-    NotInstrumented {
-        /// The solver.
-        solver: String,
-    },
+    NotInstrumented { solver: String },
     /// The instrumented solver yields no coverage.
     #[error(transparent)]
     Coverage(#[from] CoverageError),
@@ -44,10 +39,7 @@ pub enum EvaluateError {
         "{solver} wrote no .gcda files: build it with --coverage and make sure that it exits \
          normally, or set counters = \"preload\" in its profile"
     )]
-    NoDataFiles {
-        /// The solver.
-        solver: String,
-    },
+    NoDataFiles { solver: String },
     /// The library that reads an unchanged solver's counters could not be had.
     #[error(transparent)]
     Preload(ProvisionError),
@@ -62,11 +54,9 @@ pub enum EvaluateError {
     Refuses {
         /// `target` or `reference`.
         role: &'static str,
-        /// Scripts that it refused.
         refused: usize,
         /// Scripts that it was given.
         all: usize,
-        /// The generation.
         generation: u32,
         /// What it said of the last.
         words: String,
@@ -79,11 +69,8 @@ pub enum EvaluateError {
     Killed {
         /// `target` or `reference`.
         role: &'static str,
-        /// Runs that were killed.
         killed: usize,
-        /// All runs.
         all: usize,
-        /// The generation.
         generation: u32,
     },
     /// This program itself fails on nearly all scripts.
@@ -92,11 +79,8 @@ pub enum EvaluateError {
          please report: {words}"
     )]
     Fails {
-        /// Scripts on which it failed.
         failed: usize,
-        /// All scripts.
         all: usize,
-        /// The generation.
         generation: u32,
         /// What the last failure said.
         words: String,
@@ -106,12 +90,7 @@ pub enum EvaluateError {
         "{solver} wrote no trace, because it refuses the script or the `trace` arguments of its \
          profile: {words}"
     )]
-    TraceRefused {
-        /// The solver.
-        solver: String,
-        /// What it said.
-        words: String,
-    },
+    TraceRefused { solver: String, words: String },
     /// The pipe for a trace, or a copy of a descriptor, could not be had or read.
     #[error("the pipe to a solver failed")]
     Descriptor(#[source] io::Error),

@@ -18,7 +18,6 @@ const TRIAL_SECONDS: f64 = 20.0;
 /// An instrumented build of the target, and the map of its lines.
 #[derive(Clone, Debug)]
 pub struct Instrumented {
-    /// The solver.
     pub solver: Solver,
     /// Its lines.
     pub map: Arc<CoverageMap>,
@@ -66,9 +65,6 @@ impl Instrumented {
 
     /// Its functions and branches, read from `cache_folder`, or made (some seconds, once). Only who
     /// reports on coverage needs them.
-    ///
-    /// # Errors
-    /// [`EvaluateError::NotInstrumented`], or what is wrong with its notes.
     pub fn flow(&self, cache_folder: &Path) -> Result<FlowMap, EvaluateError> {
         let not_instrumented = || EvaluateError::NotInstrumented { solver: self.solver.label() };
         let notes = self.solver.notes().ok_or_else(not_instrumented)?;

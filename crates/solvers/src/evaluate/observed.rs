@@ -81,7 +81,6 @@ pub struct Observed {
     /// How often each line ran; `None` too for a run whose counts are not known (see
     /// `CounterSource::DataFiles`).
     pub coverage: Option<Arc<LineCounts>>,
-    /// The trace log.
     pub trace: Option<Arc<Trace>>,
     /// CPU seconds of the runs.
     pub cpu_seconds: f64,
@@ -90,7 +89,6 @@ pub struct Observed {
 /// The counters of one run of the instrumented target.
 #[derive(Clone, Debug)]
 pub struct Counted {
-    /// The counters.
     pub counters: Counters,
     /// CPU seconds of the run.
     pub cpu_seconds: f64,

@@ -74,7 +74,6 @@ fn traces() -> Observe {
     }
 }
 
-/// The trace of this one line.
 fn trace(line: &str) -> Trace {
     read_trace(format!("{line}\n").as_bytes(), TraceLines::Raw, None).expect("readable")
 }

@@ -29,7 +29,6 @@ pub(super) trait Executor: Debug + Send + Sync {
         interrupt: &Interrupt,
     ) -> Result<Run, ProcessError>;
 
-    /// Whether it forks.
     fn forks(&self) -> bool;
 }
 

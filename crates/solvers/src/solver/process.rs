@@ -89,7 +89,6 @@ pub enum Stopped {
     Output,
     /// It had more processes and threads than allowed.
     Threads,
-    /// The user interrupted us.
     Interrupted,
 }
 
@@ -162,39 +161,17 @@ impl Run {
 pub enum ProcessError {
     /// The executable is not there, or may not be executed.
     #[error("cannot run {}: {source}", program.display())]
-    Start {
-        /// The executable.
-        program: PathBuf,
-        /// The system's reason.
-        source: io::Error,
-    },
-    /// No executable of this name is on the `PATH`.
+    Start { program: PathBuf, source: io::Error },
     #[error("no program named {0} on the PATH")]
     NotFound(String),
     /// A string of the command holds a NUL byte, or a descriptor's number is below 3.
     #[error("{} cannot be passed to a process: {reason}", program.display())]
-    Invalid {
-        /// The executable.
-        program: PathBuf,
-        /// What cannot be passed.
-        reason: String,
-    },
+    Invalid { program: PathBuf, reason: String },
     /// A system call failed while the process ran.
     #[error("watching {} failed: {source}", program.display())]
-    Watch {
-        /// The executable.
-        program: PathBuf,
-        /// The system's reason.
-        source: io::Error,
-    },
-    /// The scratch folder could not be made.
+    Watch { program: PathBuf, source: io::Error },
     #[error("cannot make the scratch folder {}: {source}", folder.display())]
-    Scratch {
-        /// The folder.
-        folder: PathBuf,
-        /// The system's reason.
-        source: io::Error,
-    },
+    Scratch { folder: PathBuf, source: io::Error },
 }
 
 /// The path of the executable `name` on the `PATH`.

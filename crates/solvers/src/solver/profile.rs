@@ -49,12 +49,9 @@ pub enum CounterSource {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum SelfTest {
-    /// Strings.
     #[default]
     Strings,
-    /// Bit-vectors.
     BitVectors,
-    /// Integers.
     Integers,
     /// Truth values alone, which every solver reads.
     Booleans,
@@ -66,7 +63,6 @@ impl SelfTest {
         self.script_with("")
     }
 
-    /// An unsatisfiable script.
     pub fn unsatisfiable(self) -> String {
         self.script_with("(assert (distinct x x))\n")
     }
@@ -89,7 +85,6 @@ impl SelfTest {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct ModelQuestion {
-    /// Further arguments.
     pub arguments: Vec<String>,
     /// The command before all others.
     pub option: String,
@@ -212,27 +207,19 @@ pub struct Profile {
     pub since: Vec<Since>,
 }
 
-/// What changed in a solver at a version.
+/// What changed in a solver at a version. Each field that is given replaces the [`Profile`]'s.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Since {
     /// The first version with the change.
     pub version: Version,
-    /// Replaces [`Profile::source`].
     pub source: Option<Source>,
-    /// Replaces [`Profile::arguments`].
     pub arguments: Option<Vec<String>>,
-    /// Replaces [`Profile::seed`].
     pub seed: Option<Vec<String>>,
-    /// Replaces [`Profile::model`].
     pub model: Option<ModelQuestion>,
-    /// Replaces [`Profile::incremental`].
     pub incremental: Option<Vec<String>>,
-    /// Replaces [`Profile::dialect`].
     pub dialect: Option<Dialect>,
-    /// Replaces [`Profile::logics`].
     pub logics: Option<BTreeMap<String, String>>,
-    /// Replaces [`Profile::rejects`].
     pub rejects: Option<BTreeMap<String, Vec<String>>>,
 }
 

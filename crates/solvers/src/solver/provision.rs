@@ -65,7 +65,6 @@ pub enum Step<'a> {
 /// Receives the steps of a setup.
 pub type Progress = Arc<dyn Fn(Step<'_>) + Send + Sync>;
 
-/// What all parts of a setup share.
 #[derive(Clone)]
 pub struct Setup<'a> {
     /// The known profiles, with their pinned hashes.
@@ -81,7 +80,6 @@ pub struct Setup<'a> {
 }
 
 impl Setup<'_> {
-    /// Reports a new stage.
     fn tell(&self, stage: &str) {
         (self.progress)(Step::Stage(stage));
     }
@@ -119,7 +117,6 @@ impl Cache {
         Cache { folder: folder.into() }
     }
 
-    /// The folder.
     pub fn folder(&self) -> &Path {
         &self.folder
     }

@@ -68,9 +68,7 @@ pub struct OptionChange {
 #[serde(rename_all = "kebab-case")]
 pub enum OptionChangeKind {
     ChangedDefault,
-    /// A new switch that is on by default.
     NewSwitchOn,
-    /// A new switch that is off by default.
     NewSwitchOff,
 }
 

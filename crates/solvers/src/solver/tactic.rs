@@ -22,7 +22,6 @@ pub fn of(options: &[String]) -> Option<&str> {
     options.iter().rev().find_map(|option| option.strip_prefix(OPTION))
 }
 
-/// Whether an option is a tactic.
 pub fn is_tactic(option: &str) -> bool {
     option.starts_with(OPTION)
 }

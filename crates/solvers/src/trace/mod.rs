@@ -41,7 +41,6 @@ impl Trace {
         self.tokens.is_empty()
     }
 
-    /// Number of distinct lines.
     pub fn distinct_lines(&self) -> usize {
         self.dictionary.len()
     }

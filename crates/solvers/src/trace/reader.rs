@@ -42,9 +42,6 @@ const DISTINCT_LIMIT: usize = u32::MAX as usize - BATCH;
 /// Reads `source` to its end, or to `max_lines` complete lines. The source is dropped then, which
 /// closes a pipe, so that a solver that goes on writing is ended by `SIGPIPE`. An incomplete last
 /// line (of a killed solver) is left out.
-///
-/// # Errors
-/// When reading fails, other than by interruption.
 pub fn read_trace(
     source: impl Read,
     lines: TraceLines,

@@ -114,7 +114,6 @@ impl Comparison {
         begun.elapsed().as_secs_f64() * self.work() as f64 / (sample.max(1)) as f64
     }
 
-    /// The number of common lines.
     pub fn common_lines(&self) -> u64 {
         self.found
             + self.rest.as_ref().map_or(0, |Rest { index, long, band }| index.lcs(long, *band))

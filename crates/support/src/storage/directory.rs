@@ -232,7 +232,6 @@ impl RunDirectory {
         Err(RecordError::Locked { path: root.to_owned(), process: process.trim().to_owned() })
     }
 
-    /// The directory's path.
     pub fn root(&self) -> &Path {
         &self.root
     }

@@ -11,73 +11,32 @@ pub enum RecordError {
         "{path} already exists; continue that run with --resume {path}, or choose another folder \
          for --out"
     )]
-    Exists {
-        /// The folder.
-        path: PathBuf,
-    },
-    /// The folder is no run directory.
+    Exists { path: PathBuf },
     #[error("{path} is not a run directory: it has no {missing}")]
-    NotARun {
-        /// The folder.
-        path: PathBuf,
-        /// The file that a run directory would have.
-        missing: &'static str,
-    },
-    /// Another process works in the run directory.
+    NotARun { path: PathBuf, missing: &'static str },
     #[error("{path} is in use by process {process}")]
     Locked {
-        /// The folder.
         path: PathBuf,
         /// The other process's number, as it wrote it.
         process: String,
     },
     /// A result could not be written. What was written before is intact.
     #[error("cannot write {path}: {source}")]
-    Write {
-        /// The file.
-        path: PathBuf,
-        /// Why not.
-        source: io::Error,
-    },
-    /// A file could not be read.
+    Write { path: PathBuf, source: io::Error },
     #[error("cannot read {path}: {source}")]
-    Read {
-        /// The file.
-        path: PathBuf,
-        /// Why not.
-        source: io::Error,
-    },
+    Read { path: PathBuf, source: io::Error },
     /// A file is there, but it does not hold what we wrote.
     #[error("{path} is damaged: {reason}")]
-    Damaged {
-        /// The file.
-        path: PathBuf,
-        /// What is wrong with it.
-        reason: String,
-    },
+    Damaged { path: PathBuf, reason: String },
     /// A replay needs an evaluation that was not recorded.
     #[error(
         "{path} holds no evaluation of script {id} (generation {generation}): a replay cannot \
          run solvers"
     )]
-    NotRecorded {
-        /// The record.
-        path: PathBuf,
-        /// The script's number.
-        id: u32,
-        /// The generation it was bred in.
-        generation: u32,
-    },
+    NotRecorded { path: PathBuf, id: u32, generation: u32 },
     /// A replay needs a similarity that was not recorded.
     #[error("{path} holds no similarity of scripts {one} and {other}: a replay cannot run solvers")]
-    NoSimilarity {
-        /// The record.
-        path: PathBuf,
-        /// One script's number.
-        one: u32,
-        /// The other's.
-        other: u32,
-    },
+    NoSimilarity { path: PathBuf, one: u32, other: u32 },
 }
 
 impl RecordError {

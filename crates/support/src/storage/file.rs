@@ -90,7 +90,6 @@ pub struct AppendFile {
 }
 
 impl AppendFile {
-    /// Opens the file, or makes it.
     pub fn open(path: &Path) -> Result<Self, RecordError> {
         let options =
             OpenOptions::new().read(true).write(true).create(true).truncate(false).open(path);
@@ -99,14 +98,12 @@ impl AppendFile {
         Ok(AppendFile { path: path.to_owned(), file, length })
     }
 
-    /// Opens a file that is only read.
     pub fn read_only(path: &Path) -> Result<Self, RecordError> {
         let file = File::open(path).map_err(RecordError::read(path))?;
         let length = file.metadata().map_err(RecordError::read(path))?.len();
         Ok(AppendFile { path: path.to_owned(), file, length })
     }
 
-    /// The file's path.
     pub fn path(&self) -> &Path {
         &self.path
     }
@@ -139,7 +136,6 @@ impl AppendFile {
         Ok(())
     }
 
-    /// Cuts the file to a length.
     pub fn truncate(&mut self, length: u64) -> Result<(), RecordError> {
         self.file.set_len(length).map_err(RecordError::write(&self.path))?;
         self.length = length;

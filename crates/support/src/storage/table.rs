@@ -54,9 +54,6 @@ pub struct Table<R> {
 impl<R: Serialize + DeserializeOwned> Table<R> {
     /// Opens the table, or makes one with a header. A last line without its newline is what a
     /// killed process left of a row, and is cut off.
-    ///
-    /// # Errors
-    /// [`RecordError`] if the file cannot be read or written.
     pub fn open(path: &Path) -> Result<Self, RecordError> {
         Self::with_columns(path, &[])
     }

@@ -7,7 +7,6 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::{BredScript, Evaluated, Origin, ScriptId};
 use msf_solvers::solver::answer::Answer;
 
-/// One member of the population.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct MemberRecord {
     pub id: u32,
@@ -65,7 +64,6 @@ impl MemberRecord {
 pub(crate) struct CheckpointRecord {
     /// The generation that is over.
     pub generation: u32,
-    /// The number of the next script.
     pub next_id: u32,
     /// The population, in slot order.
     pub population: Vec<MemberRecord>,
@@ -101,7 +99,6 @@ pub(crate) struct Totals {
 }
 
 impl Totals {
-    /// Counts an evaluation.
     pub(crate) fn count(&mut self, evaluated: &Evaluated) {
         self.evaluations += 1;
         self.invalid += u64::from(!evaluated.valid);

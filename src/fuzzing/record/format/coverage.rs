@@ -20,7 +20,6 @@ pub(crate) struct CoverageRow {
 pub(crate) struct LineTable {
     /// Names the build; counts of different builds do not mix.
     pub fingerprint: u64,
-    /// File names.
     pub files: Vec<String>,
     /// The file of each slot, as an index into `files`, ascending.
     pub file_of_slot: Arc<[u32]>,

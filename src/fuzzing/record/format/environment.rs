@@ -13,7 +13,6 @@ use msf_solvers::solver::profile::SolverSpec;
 pub(crate) struct Environment {
     /// This program's version.
     pub version: String,
-    /// The command line.
     pub command: Vec<String>,
     /// Evaluations in flight.
     pub jobs: usize,
@@ -39,16 +38,13 @@ impl Environment {
     }
 }
 
-/// One solver of the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SolverRecord {
     /// The profile's name.
     pub name: String,
     /// What the solver says its version is.
     pub version: String,
-    /// The executable.
     pub executable: String,
-    /// Its arguments.
     pub arguments: Vec<String>,
     /// When the executable was written, in seconds since 1970: a new build may have the old
     /// version.

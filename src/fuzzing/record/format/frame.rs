@@ -9,7 +9,6 @@ use msf_solvers::solver::answer::Answer;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[expect(clippy::struct_field_names, reason = "they are stored keys")]
 pub(crate) struct Spent {
-    /// Wall seconds.
     pub wall_seconds: f64,
     /// CPU seconds of our process and all its children.
     pub core_seconds: f64,
@@ -69,17 +68,31 @@ impl ObservationHead {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub(in crate::fuzzing::record) enum FrameHead {
-    /// An evaluation.
-    Observation { spent: Spent, observation: Box<ObservationHead> },
+    Observation {
+        spent: Spent,
+        observation: Box<ObservationHead>,
+    },
     /// A generation is over; the body holds the similarities that it computed.
-    Generation { spent: Spent, generation: u32, offspring: u32 },
+    Generation {
+        spent: Spent,
+        generation: u32,
+        offspring: u32,
+    },
     /// From here on the run bred others than before, because an evaluation that was lost was made
     /// again and showed something else: what was recorded by the numbers of scripts from
     /// `first_id` on is of others.
-    Rebred { spent: Spent, generation: u32, first_id: u32 },
+    Rebred {
+        spent: Spent,
+        generation: u32,
+        first_id: u32,
+    },
     /// The run stopped within a generation, of which these scripts were evaluated; the body
     /// holds similarities.
-    Stopped { spent: Spent, generation: u32, evaluated: Vec<u32> },
+    Stopped {
+        spent: Spent,
+        generation: u32,
+        evaluated: Vec<u32>,
+    },
 }
 
 impl FrameHead {

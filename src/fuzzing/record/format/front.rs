@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-/// One member of the Pareto front.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct FrontRow {
     pub id: u32,

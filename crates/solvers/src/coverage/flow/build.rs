@@ -41,7 +41,6 @@ pub(super) fn build(folder: &Path, map: &CoverageMap) -> Result<FlowMap, Coverag
     Ok(assemble(units, map))
 }
 
-/// The functions of one unit.
 fn functions_of(
     folder: &Path,
     map: &CoverageMap,

@@ -22,7 +22,6 @@ use crate::coverage::words::Malformed;
 /// Changes whenever the meaning of a map changes, so that maps of older versions are not used.
 const MAP_VERSION: u32 = 1;
 
-/// A notes file of the build.
 #[derive(Debug)]
 pub(super) struct NotesFile {
     path: PathBuf,

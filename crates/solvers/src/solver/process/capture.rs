@@ -40,7 +40,6 @@ impl Capture {
         self.total > self.kept.len() as u64
     }
 
-    /// What was kept.
     pub(super) fn into_kept(self) -> Vec<u8> {
         self.kept
     }

@@ -15,7 +15,6 @@ const FIRST_LOOK: Duration = Duration::from_millis(100);
 /// The part of the time that looking may take.
 const SHARE: u32 = 20;
 
-/// The folder of a run.
 pub(super) struct Folder {
     path: PathBuf,
     most_bytes: u64,

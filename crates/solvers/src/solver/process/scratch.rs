@@ -89,9 +89,6 @@ impl Scratch {
 
     /// Writes a file of this name, the first in the folder. Where another run has filled the
     /// memory, the folder is another one from then on.
-    ///
-    /// # Errors
-    /// [`ProcessError::Scratch`] when it cannot be written.
     pub fn write(&mut self, name: &str, text: &[u8]) -> Result<(), ProcessError> {
         let written = self.write_here(name, text);
         if written.is_err() && self.root.medium == Medium::Memory {
@@ -108,7 +105,6 @@ impl Scratch {
         written.map_err(|source| ProcessError::Scratch { folder: self.path.clone(), source })
     }
 
-    /// The folder.
     pub fn path(&self) -> &Path {
         &self.path
     }

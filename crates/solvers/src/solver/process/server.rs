@@ -206,7 +206,6 @@ impl Server {
         &self.printed
     }
 
-    /// The files that it has loaded.
     pub(crate) fn mapped_files(&self) -> Vec<PathBuf> {
         let maps = std::fs::read_to_string(format!("/proc/{}/maps", self.pid)).unwrap_or_default();
         maps.lines().filter_map(|line| Some(line[line.find('/')?..].into())).collect()

@@ -48,7 +48,6 @@ pub(super) struct Watched<'a> {
     pub(super) control: Option<BorrowedFd<'a>>,
 }
 
-/// A run that has just started.
 pub(super) struct Started<'a> {
     pub(super) stdout: OwnedFd,
     pub(super) stderr: OwnedFd,
@@ -153,7 +152,6 @@ struct Stopping {
     killed: bool,
 }
 
-/// A run being watched.
 struct Watch<'a> {
     group: &'a mut Group,
     folder: Option<Folder>,

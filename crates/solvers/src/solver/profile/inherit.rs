@@ -21,9 +21,6 @@ const SINCE: &str = "since";
 /// Like `NAME`, it inherits what changes at a version too, but for the fields that it gives itself:
 /// they hold at every version. Like `NAME@VERSION`, it is what the base is at that version, which
 /// is also its default version.
-///
-/// # Errors
-/// What is wrong with it, for people.
 pub(super) fn profile(
     mut table: Table,
     known: &BTreeMap<String, Profile>,

@@ -7,14 +7,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{Profile, SolverSpec, Version, inherit};
 
-/// The built-in profiles.
 const BUILT_IN: &str = include_str!("../profiles.toml");
 
 /// The SHA-256 that a download must have.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Pin {
-    /// The package.
     pub package: String,
     /// Its version.
     pub release: String,
@@ -24,7 +22,6 @@ pub struct Pin {
     pub sha256: String,
 }
 
-/// A file of profiles.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct ProfileFile {
@@ -34,7 +31,6 @@ struct ProfileFile {
     pin: Vec<Pin>,
 }
 
-/// All known profiles.
 #[derive(Clone, Debug)]
 pub struct Profiles {
     by_name: BTreeMap<String, Profile>,
@@ -65,9 +61,6 @@ impl Profiles {
 
     /// Adds the profiles of the file at `path`; one of a known name replaces it, and one may be
     /// `like` a known one.
-    ///
-    /// # Errors
-    /// When the file cannot be read or is not a file of profiles.
     pub fn add_file(&mut self, path: &Path) -> Result<(), ProfileError> {
         let unreadable = |source| ProfileError::Unreadable { path: path.to_owned(), source };
         let text = msf_smt::text::read_settings(path).map_err(unreadable)?;
@@ -120,9 +113,6 @@ impl Profiles {
 
     /// The profile of `spec` at its version, or at the default version, and that version; of an
     /// executable that is named by its path, those of what it is said to be like.
-    ///
-    /// # Errors
-    /// When no profile has this name.
     pub fn get(&self, spec: &SolverSpec) -> Result<(Profile, Version), ProfileError> {
         if let Ok(Some(known)) = spec.likeness() {
             return self.get(&known);
@@ -168,43 +158,22 @@ impl Profiles {
 /// What is wrong with a profile, or with a name of one.
 #[derive(Debug, thiserror::Error)]
 pub enum ProfileError {
-    /// The file cannot be read.
     #[error("cannot read {}: {source}", path.display())]
-    Unreadable {
-        /// The file.
-        path: PathBuf,
-        /// The system's reason.
-        source: std::io::Error,
-    },
-    /// The file is not a file of profiles.
+    Unreadable { path: PathBuf, source: std::io::Error },
     #[error("{} is not a file of solver profiles: {source}", path.display())]
-    Invalid {
-        /// The file.
-        path: PathBuf,
-        /// Where and why.
-        source: Box<toml::de::Error>,
-    },
-    /// A profile in the file is wrong.
+    Invalid { path: PathBuf, source: Box<toml::de::Error> },
     #[error("{}:{line}: {reason}", path.display())]
     NotAProfile {
-        /// The file.
         path: PathBuf,
         /// The line at which the profile begins.
         line: usize,
-        /// What is wrong.
         reason: String,
     },
-    /// No profile has this name.
     #[error(
         "no solver named {name}; known: {known}; an executable of your own is named by its path, \
          such as ./{name}, or described in a file that --profiles names"
     )]
-    UnknownSolver {
-        /// The name.
-        name: String,
-        /// The names that exist.
-        known: String,
-    },
+    UnknownSolver { name: String, known: String },
 }
 
 #[cfg(test)]

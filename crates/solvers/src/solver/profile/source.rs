@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 pub enum Source {
     /// A wheel of the Python package index.
     Pypi {
-        /// The package's name.
         package: String,
         /// The package's version.
         release: String,
@@ -29,16 +28,12 @@ pub enum Source {
     /// Built by us, instrumented for coverage, from a source distribution of the Python package
     /// index.
     Instrumented {
-        /// The package's name.
         package: String,
         /// The package's version.
         release: String,
     },
     /// Built by us, instrumented for coverage, from the source that a crate carries.
-    Crate {
-        /// Which solver.
-        recipe: Recipe,
-    },
+    Crate { recipe: Recipe },
     /// An executable of the user's.
     Path {
         /// Where it is; a bare name is looked up along `PATH`, other relative paths start at the

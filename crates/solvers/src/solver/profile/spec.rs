@@ -27,7 +27,6 @@ pub struct SolverSpec {
 /// Why a text does not name a solver.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SpecError {
-    /// There is no name.
     #[error("a solver's name is missing in {0:?}: expected NAME[@VERSION] [OPTION…]")]
     NoName(String),
     /// A quote is not closed, or nothing follows a backslash.
@@ -98,9 +97,6 @@ impl SolverSpec {
     }
 
     /// The known solver that this one is like, if the user says so: `like=NAME[@VERSION]`.
-    ///
-    /// # Errors
-    /// When that is not a solver's name.
     pub fn likeness(&self) -> Result<Option<SolverSpec>, SpecError> {
         likeness::of(&self.options).map(Self::parse).transpose()
     }
@@ -219,7 +215,6 @@ impl Version {
         self.0.split('.').zip(other.0.split('.')).all(|(ours, theirs)| ours == theirs)
     }
 
-    /// How many parts it has.
     pub(crate) fn part_count(&self) -> usize {
         self.0.split('.').count()
     }

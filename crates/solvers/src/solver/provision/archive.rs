@@ -10,12 +10,10 @@ use sha2::{Digest, Sha256};
 
 use super::{ProvisionError, Setup, record, unpack};
 
-/// The two kinds of package.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PackageKind {
     /// Built, for this machine.
     Wheel,
-    /// As source.
     Source,
 }
 

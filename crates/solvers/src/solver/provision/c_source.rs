@@ -30,9 +30,7 @@ pub(super) const PRELOAD: CSource<'static> = CSource {
 /// A C source file, and the headers that it includes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct CSource<'a> {
-    /// The file's name.
     pub(super) name: &'a str,
-    /// Its text.
     pub(super) text: &'a str,
     /// The headers that it expects beside it: their names and texts.
     pub(super) headers: &'a [(&'a str, &'a str)],

@@ -9,137 +9,71 @@ use crate::solver::profile::{ProfileError, SpecError, Version};
 /// Why a solver could not be got, or found.
 #[derive(Debug, thiserror::Error)]
 pub enum ProvisionError {
-    /// No place for the cache.
     #[error("no cache folder: set MULSTRINGFUZZ_CACHE, XDG_CACHE_HOME or HOME")]
     NoCache,
-    /// It has not been set up.
     #[error("{spec} is not installed; run: mulstringfuzz setup \"{spec}\"")]
-    NotInstalled {
-        /// The solver.
-        spec: String,
-    },
+    NotInstalled { spec: String },
     /// Its source can be had in one version only.
     #[error("{name} can only be built in version {only}, not {asked}")]
-    OneVersion {
-        /// The solver.
-        name: String,
-        /// The version that there is.
-        only: &'static str,
-        /// The version asked for.
-        asked: Version,
-    },
-    /// The profile is wrong or unknown.
+    OneVersion { name: String, only: &'static str, asked: Version },
     #[error(transparent)]
     Profile(#[from] ProfileError),
-    /// A program that setup needs is missing.
     #[error(
         "{program} is needed to {purpose}; on Debian or Ubuntu, run as root: apt-get install \
          {packages}"
     )]
-    MissingProgram {
-        /// The program.
-        program: String,
-        /// What for.
-        purpose: String,
-        /// The Debian packages that bring it.
-        packages: String,
-    },
+    MissingProgram { program: String, purpose: String, packages: String },
     /// A program that setup needs failed.
     #[error("{purpose} failed ({exit}): {output}")]
     ToolFailed {
-        /// What it was to do.
         purpose: String,
-        /// How it ended.
         exit: String,
         /// The end of what it printed.
         output: String,
     },
-    /// A download is not what it should be.
     #[error(
         "{file} has SHA-256 {actual} instead of {expected}: the download is damaged or has been \
          tampered with"
     )]
-    WrongHash {
-        /// The downloaded file's name.
-        file: String,
-        /// What it should be.
-        expected: String,
-        /// What it is.
-        actual: String,
-    },
-    /// The package does not hold the executable.
+    WrongHash { file: String, expected: String, actual: String },
     #[error("{package} holds no executable {executable}")]
-    NoExecutable {
-        /// The package.
-        package: String,
-        /// The executable's name.
-        executable: String,
-    },
+    NoExecutable { package: String, executable: String },
     /// The package has no command, and no library that one could be made with.
     #[error(
         "{package} contains neither the command {command} nor a C interface to build one from \
          (none of its libraries has the function {function}): expected a newer version"
     )]
-    NoInterface {
-        /// The package.
-        package: String,
-        /// The command.
-        command: String,
-        /// The function that is not there.
-        function: &'static str,
-    },
+    NoInterface { package: String, command: String, function: &'static str },
     /// The solver does not tell its version, or another than was asked for.
     #[error("{executable} says it is {actual} instead of version {expected}")]
-    WrongVersion {
-        /// The executable.
-        executable: String,
-        /// The version asked for.
-        expected: String,
-        /// What it printed.
-        actual: String,
-    },
+    WrongVersion { executable: String, expected: String, actual: String },
     /// The solver failed its self-test.
     #[error(
         "{spec} does not work: it answers {answer} to {what}{}",
         hint.map_or_default(|hint| format!("; {hint}"))
     )]
     Unhealthy {
-        /// The solver.
         spec: String,
-        /// What it was asked.
         what: &'static str,
-        /// What it answered.
         answer: String,
         /// What the user can do, where there is something.
         hint: Option<&'static str>,
     },
-    /// An executable does not say which solver it is.
     #[error(
         "cannot tell which solver {path} is (it prints {printed:?} as its version): say which \
          known solver it is like, \"{path} like=NAME\" or like=NAME@VERSION, or describe it in a \
          file of profiles (--profiles FILE)"
     )]
-    UnknownExecutable {
-        /// The executable.
-        path: String,
-        /// What it prints.
-        printed: String,
-    },
+    UnknownExecutable { path: String, printed: String },
     /// What an executable is said to be like is no solver's name.
     #[error("{path}: {source}")]
-    NotALikeness {
-        /// The executable.
-        path: String,
-        /// What is wrong with the name.
-        source: SpecError,
-    },
+    NotALikeness { path: String, source: SpecError },
     /// The user interrupted the setup: what is done of it is kept.
     #[error("interrupted; run setup again to continue")]
     Interrupted,
     /// The user interrupted while a solver showed that it works.
     #[error("interrupted")]
     InterruptedProbe,
-    /// A process could not be run.
     #[error(transparent)]
     Process(#[from] ProcessError),
     /// A file could not be read or written.
@@ -150,12 +84,7 @@ pub enum ProvisionError {
             " (free some space, then run setup again)"
         } else { "" }
     )]
-    Files {
-        /// The file or folder.
-        path: PathBuf,
-        /// The system's reason.
-        source: io::Error,
-    },
+    Files { path: PathBuf, source: io::Error },
 }
 
 impl ProvisionError {

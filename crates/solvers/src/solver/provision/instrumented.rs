@@ -91,7 +91,6 @@ impl State {
     }
 }
 
-/// A build's folders.
 struct Build {
     folder: PathBuf,
     state: State,

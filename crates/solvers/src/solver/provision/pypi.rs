@@ -12,7 +12,6 @@ use crate::solver::profile::{Launcher, Profile};
 /// Has pip take the wheels of a Python for which nearly every release has one.
 pub(super) const COMMON_PYTHON: &str = "--python-version=3.11";
 
-/// A downloaded and verified file.
 pub(super) struct Download {
     pub(super) file: PathBuf,
     pub(super) sha256: String,

@@ -15,7 +15,6 @@ use msf_support::storage::file::replace;
 /// A solver's executable on this machine, and the version that it told us.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Installed {
-    /// The executable.
     pub executable: PathBuf,
     /// The version that it printed: no solver of unknown version is ever run.
     pub version: Version,

@@ -36,9 +36,6 @@ pub(super) fn path(work: &Path) -> PathBuf {
 }
 
 /// Writes the header, before the objects' flags name it.
-///
-/// # Errors
-/// When it cannot be written.
 pub(super) fn write(work: &Path) -> Result<(), ProvisionError> {
     fs::write(path(work), STANDARD_HEADERS).map_err(ProvisionError::files(&path(work)))
 }

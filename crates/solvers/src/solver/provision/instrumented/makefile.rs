@@ -54,9 +54,6 @@ pub(super) fn configure(
 }
 
 /// What the compiler is called with for the sources of `z3`.
-///
-/// # Errors
-/// When the configuration cannot be read.
 pub(super) fn flags(work: &Path) -> Result<String, ProvisionError> {
     Ok(variable(&read(work, CONFIG)?, "CXXFLAGS").to_owned())
 }
