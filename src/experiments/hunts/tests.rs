@@ -171,6 +171,11 @@ fn what_is_wrong_is_named() {
                 "the table `results` is for searches, but this experiment runs hunts",
             ),
             ("repeats = 2", "repeats = 2\nmeasure-limit = '1s'", "are for searches"),
+            (
+                "name = 'both'",
+                "name = 'both'\npart = 1",
+                "`part` of the arm `both` is for coverage",
+            ),
             ("name = 'both'", "name = 'depth-4-assertions-16'", "two arms are called"),
             ("[16]", "[0]", "arm `depth-4-assertions-0`: `assertions` must be 1 or more"),
             ("depth = 7", "incremental = 1.5", "`incremental` must be from 0 to 1"),

@@ -61,6 +61,12 @@ impl Spec {
                         give [coverage]"
                 .into());
         }
+        if let Some(arm) = self.arm.iter().find(|arm| arm.part.is_some()) {
+            let name = &arm.name;
+            return Err(format!(
+                "`part` of the arm `{name}` is for coverage: remove it, or give [coverage]"
+            ));
+        }
         Ok(())
     }
 
@@ -194,6 +200,7 @@ mod tests {
                 ("'b'", "'b'\ntriage = { budget = '1s' }", "only the scale can enable"),
                 ("repeats = 2", "repeats = 2\ntriage = { total = '10s' }", "must be above"),
                 ("name = 'b'", "name = 'b'\nhunt = { depth = 4 }", "are for hunts"),
+                ("name = 'b'", "name = 'b'\npart = 1", "`part` of the arm `b` is for coverage"),
                 ("solver-budget = '10s', ", "", "would never end"),
             ],
         );
