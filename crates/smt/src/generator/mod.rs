@@ -45,6 +45,7 @@ pub trait Generator: Send + Sync + std::fmt::Debug {
     /// Makes `script` a fresh script, reusing its memory.
     fn generate_into(&self, script: &mut Script, rng: &mut FuzzRng);
 
+    /// A fresh script.
     fn generate(&self, rng: &mut FuzzRng) -> Script {
         let mut script = Script::new();
         self.generate_into(&mut script, rng);

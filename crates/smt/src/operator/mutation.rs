@@ -27,6 +27,7 @@ use crate::smtlib::signature::Op;
 use crate::smtlib::term::{Head, Parts};
 use msf_support::random::{FuzzRng, below};
 
+/// What a mutation did.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MutationResult {
     /// The script is another one now.

@@ -32,6 +32,9 @@ pub struct PrintOptions {
 }
 
 /// Prints a script, one command a line.
+///
+/// # Errors
+/// What the dialect cannot spell.
 pub fn print(
     script: &Script,
     dialect: Dialect,
