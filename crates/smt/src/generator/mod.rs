@@ -28,6 +28,26 @@ use crate::smtlib::sort::Sort;
 use crate::smtlib::term::{TermId, Terms};
 use msf_support::random::FuzzRng;
 
+/// Makes the values of an empty command line the `Default` of a type of arguments, so that each
+/// default is written once.
+macro_rules! default_from_clap {
+    ($arguments:ty) => {
+        impl Default for $arguments {
+            fn default() -> Self {
+                static PARSED: std::sync::LazyLock<$arguments> =
+                    std::sync::LazyLock::new($crate::generator::parse_no_arguments);
+                Clone::clone(&*PARSED)
+            }
+        }
+    };
+}
+pub(crate) use default_from_clap;
+
+pub(crate) fn parse_no_arguments<A: clap::Args>() -> A {
+    let matches = A::augment_args(clap::Command::new("")).get_matches_from([""]);
+    A::from_arg_matches(&matches).expect("no argument is required")
+}
+
 /// Parameters that do not fit together.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]

@@ -26,16 +26,13 @@ pub use translate::Translate;
 pub use unprintable::UNPRINTABLE;
 
 use super::mutation::{MUTATORS, Mutator};
+use crate::generator::default_from_clap;
 
 /// What users may ask of the transformers.
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct Options {
     /// multiply: the factor
-    #[arg(
-        long,
-        default_value_t = Options::default().factor,
-        value_parser = clap::value_parser!(u32).range(0..=10_000)
-    )]
+    #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u32).range(0..=10_000))]
     pub factor: u32,
     /// translate: exchange digits too
     #[arg(long)]
@@ -48,11 +45,7 @@ pub struct Options {
     pub str_to_re: bool,
 }
 
-impl Default for Options {
-    fn default() -> Self {
-        Options { factor: 2, integers: false, re_range: false, str_to_re: false }
-    }
-}
+default_from_clap!(Options);
 
 /// The most characters of a string, and repetitions of a loop, that multiplication leaves in
 /// offspring: without a bound each lineage doubles them without end, and a solver that is slow on a

@@ -3,7 +3,7 @@
 use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 
-use crate::generator::InvalidParameters;
+use crate::generator::{InvalidParameters, default_from_clap};
 use msf_support::random::{FuzzRng, between};
 
 /// How divisions are generated.
@@ -164,40 +164,7 @@ pub struct Parameters {
     pub written_out: u64,
 }
 
-impl Default for Parameters {
-    fn default() -> Self {
-        Parameters {
-            min_variables: 1,
-            max_variables: 5,
-            min_constants: 1,
-            max_constants: 2,
-            min_width: 1,
-            max_width: 16,
-            references: 1,
-            min_arrays: 1,
-            max_arrays: 3,
-            min_reads: 1,
-            max_reads: 5,
-            min_writes: 0,
-            max_writes: 5,
-            min_array_equalities: 0,
-            max_array_equalities: 0,
-            min_functions: None,
-            max_functions: None,
-            min_predicates: None,
-            max_predicates: None,
-            min_arguments: 1,
-            max_arguments: 3,
-            division: Division::Guarded,
-            overflows: false,
-            compact: false,
-            structure: Structure::Random,
-            clauses: 1.0,
-            max_assertions: 1,
-            written_out: 400,
-        }
-    }
-}
+default_from_clap!(Parameters);
 
 impl Parameters {
     /// Formulas that a search starts from: a few small assertions, for crossover to exchange and

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use super::InvalidParameters;
 use super::sketch::{Shape, Sketch};
-use crate::generator::fuzz_character;
+use crate::generator::{default_from_clap, fuzz_character};
 use crate::smtlib::term::TermId;
 use msf_support::random::below;
 
@@ -25,11 +25,7 @@ pub enum DepthType {
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct Concats {
     /// How deep concatenations nest
-    #[arg(
-        long,
-        default_value_t = Concats::default().depth,
-        value_parser = clap::value_parser!(u32).range(1..=100_000)
-    )]
+    #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub depth: u32,
     /// What nests: terms, or definitions
     #[arg(long, value_enum, default_value_t)]
@@ -38,37 +34,17 @@ pub struct Concats {
     #[arg(long)]
     pub solution: Option<String>,
     /// Number of variables that get an assertion on one character
-    #[arg(
-        long,
-        default_value_t = Concats::default().extract,
-        value_parser = clap::value_parser!(u32).range(0..=100_000)
-    )]
+    #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub extract: u32,
     /// The greatest index of such a character
-    #[arg(
-        long,
-        default_value_t = Concats::default().extract_max,
-        value_parser = clap::value_parser!(u32).range(0..=100_000)
-    )]
+    #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub extract_max: u32,
     /// Nest on both sides, in a tree of 2^depth leaves
     #[arg(long)]
     pub balanced: bool,
 }
 
-impl Default for Concats {
-    fn default() -> Self {
-        let depth_type = DepthType::Syntactic;
-        Concats {
-            depth: 5,
-            depth_type,
-            solution: None,
-            extract: 0,
-            extract_max: 10,
-            balanced: false,
-        }
-    }
-}
+default_from_clap!(Concats);
 
 impl Concats {
     /// How many concatenations there are.

@@ -1,6 +1,7 @@
 //! `equality`: concatenations of constants and variables that are all equal.
 
 use super::sketch::{Shape, Sketch};
+use crate::generator::default_from_clap;
 use crate::generator::parameters::probability;
 use crate::smtlib::term::TermId;
 use msf_support::random::{between, chance};
@@ -10,36 +11,24 @@ use msf_support::random::{between, chance};
 #[derive(Clone, Debug, PartialEq, clap::Args)]
 pub struct Equality {
     /// Number of concatenations
-    #[arg(long, visible_alias = "num-exprs", default_value_t = Equality::default().expressions,
+    #[arg(long, visible_alias = "num-exprs", default_value_t = 2,
         value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub expressions: u32,
     /// Operands per concatenation, including prefix and suffix
-    #[arg(long, visible_alias = "num-terms", default_value_t = Equality::default().terms,
+    #[arg(long, visible_alias = "num-terms", default_value_t = 7,
         value_parser = clap::value_parser!(u32).range(2..=100_000))]
     pub terms: u32,
     /// The length of the prefixes
-    #[arg(
-        long,
-        default_value_t = Equality::default().prefix_len,
-        value_parser = clap::value_parser!(u32).range(0..=100_000)
-    )]
+    #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub prefix_len: u32,
     /// The length of the suffixes
-    #[arg(
-        long,
-        default_value_t = Equality::default().suffix_len,
-        value_parser = clap::value_parser!(u32).range(0..=100_000)
-    )]
+    #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub suffix_len: u32,
     /// The length of the infixes
-    #[arg(
-        long,
-        default_value_t = Equality::default().infix_len,
-        value_parser = clap::value_parser!(u32).range(0..=100_000)
-    )]
+    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub infix_len: u32,
     /// Probability that an infix replaces a variable
-    #[arg(long, default_value_t = Equality::default().infix_chance, value_parser = probability)]
+    #[arg(long, default_value_t = 0.2, value_parser = probability)]
     pub infix_chance: f64,
     /// Replace some variables with constant infixes
     #[arg(long)]
@@ -49,20 +38,7 @@ pub struct Equality {
     pub random_lengths: bool,
 }
 
-impl Default for Equality {
-    fn default() -> Self {
-        Equality {
-            expressions: 2,
-            terms: 7,
-            prefix_len: 5,
-            suffix_len: 0,
-            infix_len: 3,
-            infix_chance: 0.2,
-            add_infixes: false,
-            random_lengths: false,
-        }
-    }
-}
+default_from_clap!(Equality);
 
 impl Equality {
     fn constant(&self, length: u32, sketch: &mut Sketch<'_>) -> TermId {

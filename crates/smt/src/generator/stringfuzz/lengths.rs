@@ -2,34 +2,31 @@
 
 use super::InvalidParameters;
 use super::sketch::{Shape, Sketch};
+use crate::generator::default_from_clap;
 use msf_support::random::{between, choose_front, pick};
 
 /// Every variable, and some concatenations of two variables, have a given length.
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct Lengths {
     /// Variables
-    #[arg(long, visible_alias = "num-vars", default_value_t = Lengths::default().variables,
+    #[arg(long, visible_alias = "num-vars", default_value_t = 5,
         value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub variables: u32,
     /// The minimum length
-    #[arg(long, default_value_t = Lengths::default().min_length)]
+    #[arg(long, default_value_t = 0)]
     pub min_length: u32,
     /// The maximum length
-    #[arg(long, default_value_t = Lengths::default().max_length)]
+    #[arg(long, default_value_t = 10)]
     pub max_length: u32,
     /// Number of concatenations of two variables; each variable occurs in at most one
-    #[arg(long, visible_alias = "num-concats", default_value_t = Lengths::default().concats)]
+    #[arg(long, visible_alias = "num-concats", default_value_t = 0)]
     pub concats: u32,
     /// Constrain lengths with a random relation (=, < or >) instead of =
     #[arg(long)]
     pub random_relations: bool,
 }
 
-impl Default for Lengths {
-    fn default() -> Self {
-        Lengths { variables: 5, min_length: 0, max_length: 10, concats: 0, random_relations: false }
-    }
-}
+default_from_clap!(Lengths);
 
 impl Shape for Lengths {
     const NAME: &'static str = "stringfuzz-lengths";

@@ -2,29 +2,26 @@
 //! variables beside them.
 
 use super::sketch::{Shape, Sketch};
+use crate::generator::default_from_clap;
 
 /// A·X = X·B, where A and B are constants and X is a concatenation of variables.
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct Overlaps {
     /// Variables
-    #[arg(long, visible_alias = "num-vars", default_value_t = Overlaps::default().variables,
+    #[arg(long, visible_alias = "num-vars", default_value_t = 2,
         value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub variables: u32,
     /// The length of the two constants
     #[arg(
         long,
         visible_alias = "length-of-consts",
-        default_value_t = Overlaps::default().string_length,
+        default_value_t = 5,
         value_parser = clap::value_parser!(u32).range(0..=100_000)
     )]
     pub string_length: u32,
 }
 
-impl Default for Overlaps {
-    fn default() -> Self {
-        Overlaps { variables: 2, string_length: 5 }
-    }
-}
+default_from_clap!(Overlaps);
 
 impl Shape for Overlaps {
     const NAME: &'static str = "stringfuzz-overlaps";

@@ -7,7 +7,7 @@
 
 use super::{InvalidParameters, Recipe};
 use crate::generator::parameters::probability;
-use crate::generator::{Generator, Parameters, StringGenerator};
+use crate::generator::{Generator, Parameters, StringGenerator, default_from_clap};
 use crate::smtlib::fragment::Fragment;
 use crate::smtlib::operator_set::OperatorSet;
 
@@ -40,39 +40,27 @@ const LISTED: [&str; 9] =
 #[derive(Clone, Debug, PartialEq, clap::Args)]
 pub struct RandomAst {
     /// Variables of each sort; those that no assertion uses are not declared
-    #[arg(long, visible_alias = "num-vars", default_value_t = RandomAst::default().variables,
+    #[arg(long, visible_alias = "num-vars", default_value_t = 5,
         value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub variables: u32,
     /// Assertions
-    #[arg(long, visible_alias = "num-asserts", default_value_t = RandomAst::default().assertions,
+    #[arg(long, visible_alias = "num-asserts", default_value_t = 10,
         value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub assertions: u32,
     /// Maximum nesting depth of an assertion
-    #[arg(
-        long,
-        default_value_t = RandomAst::default().depth,
-        value_parser = clap::value_parser!(u32).range(1..=12)
-    )]
+    #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u32).range(1..=12))]
     pub depth: u32,
     /// Maximum number of arguments of n-ary operators; 1 disables these operators
-    #[arg(
-        long,
-        default_value_t = RandomAst::default().max_terms,
-        value_parser = clap::value_parser!(u32).range(1..=16)
-    )]
+    #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(1..=16))]
     pub max_terms: u32,
     /// The length of string literals
-    #[arg(
-        long,
-        default_value_t = RandomAst::default().max_string,
-        value_parser = clap::value_parser!(u32).range(0..=100_000)
-    )]
+    #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u32).range(0..=100_000))]
     pub max_string: u32,
     /// The largest numeral
-    #[arg(long, default_value_t = RandomAst::default().max_int)]
+    #[arg(long, default_value_t = 10)]
     pub max_int: u32,
     /// Probability that a leaf is a literal
-    #[arg(long, default_value_t = RandomAst::default().literal_chance, value_parser = probability)]
+    #[arg(long, default_value_t = 0.1, value_parser = probability)]
     pub literal_chance: f64,
     /// Has no effect, because scripts are always well-sorted; accepted for compatibility with
     /// StringFuzz
@@ -80,20 +68,7 @@ pub struct RandomAst {
     pub meaningful: bool,
 }
 
-impl Default for RandomAst {
-    fn default() -> Self {
-        RandomAst {
-            variables: 5,
-            assertions: 10,
-            depth: 2,
-            max_terms: 5,
-            max_string: 10,
-            max_int: 10,
-            literal_chance: 0.1,
-            meaningful: true,
-        }
-    }
-}
+default_from_clap!(RandomAst);
 
 impl RandomAst {
     fn parameters(&self) -> Parameters {

@@ -3,7 +3,7 @@
 //! It is no script. `StringFuzz`'s own `random-text` ends in an error, because it puts a command
 //! before the text.
 
-use crate::generator::text_character;
+use crate::generator::{default_from_clap, text_character};
 use msf_support::random::FuzzRng;
 
 /// Random printable characters and white space.
@@ -12,17 +12,13 @@ pub struct RandomText {
     /// The length of the text
     #[arg(
         long,
-        default_value_t = RandomText::default().length,
+        default_value_t = 10,
         value_parser = clap::value_parser!(u32).range(0..=100_000_000)
     )]
     pub length: u32,
 }
 
-impl Default for RandomText {
-    fn default() -> Self {
-        RandomText { length: 10 }
-    }
-}
+default_from_clap!(RandomText);
 
 impl RandomText {
     /// Appends a text to `out`.

@@ -4,6 +4,7 @@ use std::str::FromStr;
 
 use super::InvalidParameters;
 use super::sketch::{Shape, Sketch};
+use crate::generator::default_from_clap;
 use crate::smtlib::term::TermId;
 use msf_support::random::{below, between, chance};
 
@@ -89,32 +90,20 @@ impl std::fmt::Display for Operators {
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub struct Regex {
     /// Number of concatenated terms in each regular expression
-    #[arg(long, visible_alias = "num-terms", default_value_t = Regex::default().terms,
+    #[arg(long, visible_alias = "num-terms", default_value_t = 3,
         value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub terms: u32,
     /// The minimum length of a literal
-    #[arg(
-        long,
-        default_value_t = Regex::default().lit_min,
-        value_parser = clap::value_parser!(u32).range(1..=10_000)
-    )]
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub lit_min: u32,
     /// The maximum length of a literal
-    #[arg(
-        long,
-        default_value_t = Regex::default().lit_max,
-        value_parser = clap::value_parser!(u32).range(1..=10_000)
-    )]
+    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub lit_max: u32,
     /// How deep operators nest in a term
-    #[arg(
-        long,
-        default_value_t = Regex::default().depth,
-        value_parser = clap::value_parser!(u32).range(0..=12)
-    )]
+    #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=12))]
     pub depth: u32,
     /// Regular expressions
-    #[arg(long, visible_alias = "num-regexes", default_value_t = Regex::default().regexes,
+    #[arg(long, visible_alias = "num-regexes", default_value_t = 1,
         value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub regexes: u32,
     /// The kind of literals
@@ -140,24 +129,7 @@ pub struct Regex {
     pub var_max: Option<u32>,
 }
 
-impl Default for Regex {
-    fn default() -> Self {
-        Regex {
-            terms: 3,
-            lit_min: 1,
-            lit_max: 3,
-            depth: 0,
-            regexes: 1,
-            literal_type: LiteralType::Random,
-            membership: Membership::In,
-            operators: Operators::default(),
-            operator_type: OperatorType::Random,
-            coincide: false,
-            var_min: None,
-            var_max: None,
-        }
-    }
-}
+default_from_clap!(Regex);
 
 /// The alphabet of increasing literals: `StringFuzz`'s (digits, letters, punctuation), but for the
 /// backslash, which solvers read in different ways.

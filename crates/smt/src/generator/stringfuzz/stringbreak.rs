@@ -41,10 +41,9 @@ impl Stringbreak {
             depth: PROGENITOR_DEPTH,
             // With one argument at most, `random-ast` draws what StringFuzz's draws.
             max_terms: 1,
-            max_string: 10,
             max_int: 30,
             literal_chance: 0.5,
-            meaningful: true,
+            ..RandomAst::default()
         };
         let assertions = RandomAst { depth: ASSERTION_DEPTH, ..progenitors.clone() };
         Stringbreak {
