@@ -136,12 +136,8 @@ impl CounterChannel {
     }
 
     fn header(&self) -> Result<Header, CoverageError> {
-        let mut bytes = [0u8; 8 * HEADER_NUMBERS];
-        self.object.read_exact_at(&mut bytes, 0).map_err(CoverageError::Channel)?;
-        let mut numbers = [0u64; HEADER_NUMBERS];
-        for (number, bytes) in numbers.iter_mut().zip(bytes.as_chunks::<8>().0) {
-            *number = u64::from_le_bytes(*bytes);
-        }
+        let mut bytes = [[0u8; 8]; HEADER_NUMBERS];
+        self.object.read_exact_at(bytes.as_flattened_mut(), 0).map_err(CoverageError::Channel)?;
         let [
             magic,
             _,
@@ -153,7 +149,7 @@ impl CounterChannel {
             table_offset,
             table_length,
             _,
-        ] = numbers;
+        ] = bytes.map(u64::from_le_bytes);
         let reason = match state {
             0 if problems & 16 != 0 => {
                 "the program that ran has no translation unit with coverage; build it with gcc \

@@ -89,22 +89,19 @@ impl Compiled {
         COUNTS.with_borrow_mut(|counts| {
             counts.clear();
             counts.resize(self.slots as usize, 0);
-            self.add_functions(executed, counters, counts);
+
+            let mut rest = counters;
+            for &function in executed {
+                let function = function as usize;
+                let (own, others) = rest.split_at(self.counters_of(function).min(rest.len()));
+                rest = others;
+                self.add_function(function, own, |slot, value| {
+                    let count = &mut counts[slot as usize];
+                    *count = count.wrapping_add(value);
+                });
+            }
             LineCounts::from_dense(counts)
         })
-    }
-
-    fn add_functions(&self, executed: &[u32], counters: &[u64], counts: &mut [i64]) {
-        let mut rest = counters;
-        for &function in executed {
-            let function = function as usize;
-            let (own, others) = rest.split_at(self.counters_of(function).min(rest.len()));
-            rest = others;
-            self.add_function(function, own, |slot, value| {
-                let count = &mut counts[slot as usize];
-                *count = count.wrapping_add(value);
-            });
-        }
     }
 
     /// What one function contributes to lines, from its counters: a line may be given several
@@ -128,9 +125,12 @@ impl Compiled {
         &self.rows[self.row_start[function] as usize..self.row_start[function + 1] as usize]
     }
 
+    fn loops_of(&self, function: usize) -> &[u32] {
+        &self.loops[self.loop_start[function] as usize..self.loop_start[function + 1] as usize]
+    }
+
     fn evaluate_loops(&self, function: usize, counters: &[u64], mut add: impl FnMut(u32, i64)) {
-        let range = self.loop_start[function] as usize..self.loop_start[function + 1] as usize;
-        let mut words = &self.loops[range];
+        let mut words = self.loops_of(function);
         let mut arcs = Vec::new();
         while let [slot, blocks, tail @ ..] = words {
             let (blocks, tail) = tail.split_at(*blocks as usize);
@@ -148,60 +148,47 @@ impl Compiled {
     /// Whether every index is in range, so that [`Compiled::evaluate`] cannot go wrong. A map that
     /// was read from a cache file is checked once.
     pub(crate) fn check(&self) -> Result<(), CoverageError> {
-        let functions = self
-            .counter_start
-            .len()
-            .checked_sub(1)
-            .ok_or(CoverageError::Damaged("coverage map"))?;
         let ascends = |starts: &[u32], end: usize| {
             starts.first() == Some(&0)
                 && starts.last().is_some_and(|&last| last as usize == end)
                 && starts.is_sorted()
         };
-        let sound = self.row_start.len() == functions + 1
-            && self.loop_start.len() == functions + 1
+        let sound = self.row_start.len() == self.counter_start.len()
+            && self.loop_start.len() == self.counter_start.len()
             && self.counter_start.is_sorted()
             && ascends(&self.row_start, self.rows.len())
             && ascends(&self.loop_start, self.loops.len())
-            && (0..functions)
-                .all(|function| self.rows_are_sound(function) && self.loops_are_sound(function));
+            && (0..self.functions()).all(|function| {
+                self.check_rows(function).and(self.check_loops(function)).is_some()
+            });
         if sound { Ok(()) } else { Err(CoverageError::Damaged("coverage map")) }
     }
 
-    fn rows_are_sound(&self, function: usize) -> bool {
-        let mut rows = self.rows_of(function);
-        while let [slot, terms, tail @ ..] = rows {
-            let Some(others) = tail.get(*terms as usize..).filter(|_| *slot < self.slots) else {
-                return false;
-            };
-            rows = others;
+    fn check_rows(&self, function: usize) -> Option<()> {
+        let mut words = self.rows_of(function);
+        while let [slot, tail @ ..] = words {
+            words = skip_list(tail).filter(|_| *slot < self.slots)?;
         }
-        rows.is_empty()
+        Some(())
     }
 
-    fn loops_are_sound(&self, function: usize) -> bool {
-        let mut words = self.loops
-            [self.loop_start[function] as usize..self.loop_start[function + 1] as usize]
-            .iter();
-        while let Some(&slot) = words.next() {
-            let Some(&blocks) = words.next() else { return false };
-            let skipped = words.len().checked_sub(blocks as usize);
-            let Some(&arcs) = skipped.and_then(|_| words.nth(blocks as usize)) else {
-                return false;
-            };
+    fn check_loops(&self, function: usize) -> Option<()> {
+        let mut words = self.loops_of(function);
+        while let [slot, tail @ ..] = words {
+            words = skip_list(tail).filter(|_| *slot < self.slots)?;
+            let arcs = *words.split_off_first()?;
             for _ in 0..arcs {
-                let Some(&terms) = words.nth(2) else { return false };
-                if words.len() < terms as usize {
-                    return false;
-                }
-                words = words.as_slice()[terms as usize..].iter();
-            }
-            if slot >= self.slots {
-                return false;
+                words = skip_list(words.get(2..)?)?;
             }
         }
-        true
+        Some(())
     }
+}
+
+/// What follows a length and so many words; `None` if there are fewer.
+fn skip_list(words: &[u32]) -> Option<&[u32]> {
+    let (&length, rest) = words.split_first()?;
+    rest.get(length as usize..)
 }
 
 thread_local! {

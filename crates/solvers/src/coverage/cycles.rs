@@ -30,14 +30,13 @@ struct Search<'a> {
 /// ascend by `from` and list the arcs of a block in the order in which gcov follows them; counts
 /// are used up.
 pub(crate) fn rounds(blocks: &[u32], arcs: &mut [LineArc]) -> i64 {
-    let mut total = 0i64;
+    let mut search = Search { arcs, start: 0, path: Vec::new(), blocked: Vec::new(), total: 0 };
     for &start in blocks {
-        let mut search =
-            Search { arcs: &mut *arcs, start, path: Vec::new(), blocked: Vec::new(), total: 0 };
+        search.start = start;
+        search.blocked.clear();
         search.circuit(start);
-        total = total.wrapping_add(search.total);
     }
-    total
+    search.total
 }
 
 impl Search<'_> {

@@ -5,6 +5,7 @@
 //! one writes none. Counters that came through shared memory can be written as such files, so that
 //! `gcov`, `lcov` and `gcovr` show what a killed run covered, too.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::os::unix::fs::FileExt;
 use std::path::Path;
@@ -30,7 +31,7 @@ pub fn read_data_folder(folder: &Path, map: &CoverageMap) -> Result<Counters, Co
         ));
     }
     let index = UnitIndex::new(map);
-    let mut found: Vec<(u32, Vec<u64>)> = Vec::new();
+    let mut found: BTreeMap<u32, Vec<u64>> = BTreeMap::new();
     for path in files {
         let bytes = fs::read(&path).map_err(CoverageError::io("read", &path))?;
         let data = gcda::read(&bytes, &path)?;
@@ -40,23 +41,17 @@ pub fn read_data_folder(folder: &Path, map: &CoverageMap) -> Result<Counters, Co
             let identity =
                 [function.ident, function.line_checksum, function.graph_checksum, counters];
             if let Some(known) = find_function(map, unit, identity)? {
-                found.push((known, function.counters));
+                let sums = found.entry(known).or_insert_with(|| vec![0; counters as usize]);
+                for (sum, value) in sums.iter_mut().zip(function.counters) {
+                    *sum = sum.wrapping_add(value);
+                }
             }
         }
     }
-    found.sort_by_key(|(function, _)| *function);
+
     let mut counters = Counters::new(map);
-    for (function, values) in found {
-        if counters.functions.last() == Some(&function) {
-            let start = counters.values.len() - values.len();
-            for (sum, value) in counters.values[start..].iter_mut().zip(values) {
-                *sum = sum.wrapping_add(value);
-            }
-        } else {
-            counters.functions.push(function);
-            counters.values.extend(values);
-        }
-    }
+    counters.functions.extend(found.keys());
+    counters.values.extend(found.into_values().flatten());
     Ok(counters)
 }
 
@@ -96,11 +91,9 @@ pub fn write_data_folder(
         let parent = data.parent().unwrap_or(folder);
         fs::create_dir_all(parent).map_err(CoverageError::io("make", parent))?;
         let target = notes.join(&unit.path).with_added_extension("gcno");
-        fs::write(
-            &data,
-            gcda::write_as(&Data { stamp: unit.identity.stamp, functions }, version_of(&target)?),
-        )
-        .map_err(CoverageError::io("write", &data))?;
+        let unit_data = Data { stamp: unit.identity.stamp, functions };
+        let bytes = gcda::write_as(&unit_data, version_of(&target)?);
+        fs::write(&data, bytes).map_err(CoverageError::io("write", &data))?;
         let link = stem.with_added_extension("gcno");
         if !link.is_symlink() {
             std::os::unix::fs::symlink(target, &link).map_err(CoverageError::io("make", &link))?;

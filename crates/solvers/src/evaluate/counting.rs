@@ -57,28 +57,20 @@ impl<'a> Counting<'a> {
     /// The counters of `run`, which has ended. `None` if it wrote no files, or not all, or was
     /// killed before it shared its counters: none of these is an error.
     pub(super) fn counters(&self, run: &Run) -> Result<Option<Counters>, CoverageError> {
-        match (&self.storage, run.exit) {
+        let was_killed = run.stopped.is_some() || matches!(run.exit, Exit::Signal(_));
+        let error = match (&self.storage, run.exit) {
             (CounterStorage::Memory(channel), _) => match channel.collect(self.map) {
-                Err(error @ CoverageError::NotShared(_))
-                    if run.stopped.is_some() || matches!(run.exit, Exit::Signal(_)) =>
-                {
-                    tracing::warn!(%error, "a run without coverage");
-                    Ok(None)
-                }
-                collected => collected.map(Some),
+                Err(error @ CoverageError::NotShared(_)) if was_killed => error,
+                collected => return collected.map(Some),
             },
             // It may have died while it wrote them, and counts are exact or none.
-            (CounterStorage::Files(_), Exit::Signal(_)) => Ok(None),
-            (CounterStorage::Files(folder), Exit::Code(_)) => {
-                match read_data_folder(folder.path(), self.map) {
-                    Ok(counters) => Ok(Some(counters)),
-                    Err(error @ (CoverageError::NotShared(_) | CoverageError::Corrupt { .. })) => {
-                        tracing::warn!(%error, "a run without coverage");
-                        Ok(None)
-                    }
-                    Err(error) => Err(error),
-                }
-            }
-        }
+            (CounterStorage::Files(_), Exit::Signal(_)) => return Ok(None),
+            (CounterStorage::Files(folder), _) => match read_data_folder(folder.path(), self.map) {
+                Err(error @ (CoverageError::NotShared(_) | CoverageError::Corrupt { .. })) => error,
+                read => return read.map(Some),
+            },
+        };
+        tracing::warn!(%error, "a run without coverage");
+        Ok(None)
     }
 }

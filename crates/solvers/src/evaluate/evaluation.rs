@@ -15,6 +15,7 @@ use crate::solver::answer::Answer;
 use crate::solver::process::Run;
 use crate::trace::Trace;
 use msf_smt::smtlib::script::Script;
+use msf_support::duration::round_seconds;
 
 /// The number of a script: 0, 1, 2… in order of creation; unique within a run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Debug, Serialize, Deserialize)]
@@ -151,13 +152,11 @@ impl Screened {
     /// Rounds the times to microseconds, which is how the log keeps them.
     pub fn new(mut observation: Observation, work: Option<u64>, reference: usize) -> Self {
         let Observation { target, reference: other, solver_seconds, .. } = &mut observation;
-        let (cpu, wall) = (
-            [&mut target.cpu_seconds, &mut other.cpu_seconds],
-            [&mut target.wall_seconds, &mut other.wall_seconds],
-        );
-        for seconds in cpu.into_iter().chain(wall).chain([solver_seconds]) {
-            *seconds = (*seconds * 1e6).round() / 1e6;
+        for run in [target, other] {
+            run.cpu_seconds = round_seconds(run.cpu_seconds);
+            run.wall_seconds = round_seconds(run.wall_seconds);
         }
+        *solver_seconds = round_seconds(*solver_seconds);
         Screened { work, reference, ..observation.into() }
     }
 }

@@ -194,12 +194,11 @@ impl Answer {
                 None if CRASH_CODES.contains(&code) => {
                     Answer::Crash(format!("signal {}", code - 128))
                 }
-                None if code == PANIC.1 && stderr.contains(PANIC.0) => Answer::Crash(
-                    stderr
-                        .lines()
-                        .find(|line| line.contains(PANIC.0))
-                        .map_or_else(String::new, message),
-                ),
+                None if code == PANIC.1
+                    && let Some(line) = stderr.lines().find(|line| line.contains(PANIC.0)) =>
+                {
+                    Answer::Crash(message(line))
+                }
                 // Options or commands that it does not know, as often as not: an exit code alone
                 // proves no crash.
                 None => Answer::Rejected(
@@ -231,7 +230,7 @@ impl Answer {
         let mut end = 0;
         let answered = printed.split_inclusive('\n').any(|line| {
             end += line.len();
-            ["sat", "unsat", "unknown"].contains(&line.trim())
+            Answer::said(line).is_some()
         });
         let beginning = printed[..end].to_owned();
         let cut = Run { stdout: beginning.clone().into_bytes(), ..run.clone() };
@@ -324,18 +323,13 @@ pub fn check_sat_answers(run: &Run) -> Vec<Answer> {
     for line in run.stdout_text().lines().map(str::trim) {
         if let Some(answer) = Answer::said(line) {
             answers.push(answer);
-            continue;
-        }
-        match line {
+        } else if matches!(line, "timeout" | "cvc5 interrupted by timeout.") {
             // Z3's `-T:` and cvc5's `--tlimit`.
-            "timeout" | "cvc5 interrupted by timeout." => answers.push(Answer::Timeout),
-            _ => {
-                if let (Some(reason), Some(last @ Answer::Unknown(_))) =
-                    (reason_unknown(line), answers.last_mut())
-                {
-                    *last = unknown_because(reason);
-                }
-            }
+            answers.push(Answer::Timeout);
+        } else if let Some(reason) = reason_unknown(line)
+            && let Some(last @ Answer::Unknown(_)) = answers.last_mut()
+        {
+            *last = unknown_because(reason);
         }
     }
     answers
@@ -380,9 +374,8 @@ fn message(line: &str) -> String {
 
 /// One answer for all queries of a script: a solver has only solved it if it has decided each.
 fn of_all(mut answers: Vec<Answer>) -> Option<Answer> {
-    let (count, Some(open)) =
-        (answers.len(), answers.iter().position(|answer| !answer.is_solved()))
-    else {
+    let count = answers.len();
+    let Some(open) = answers.iter().position(|answer| !answer.is_solved()) else {
         return answers.pop();
     };
     Some(match answers.swap_remove(open) {

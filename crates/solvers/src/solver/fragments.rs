@@ -11,12 +11,8 @@ pub const LOGIC: &str = "QF_S";
 
 /// The names of the operators that one of two solvers rejects.
 pub fn rejected(target: &Solver, reference: &Solver) -> Vec<String> {
-    let solvers = [&target.profile, &reference.profile];
-    in_the_table(
-        solvers
-            .into_iter()
-            .flat_map(|profile| profile.rejects.values().flatten().map(String::as_str)),
-    )
+    let families = target.profile.rejects.values().chain(reference.profile.rejects.values());
+    in_the_table(families.flatten().map(String::as_str))
 }
 
 /// Names of rejected operators, once each. What the table does not have is never bred; profiles

@@ -74,9 +74,8 @@ impl Comparison {
         loop {
             let (a, b, trimmed) = trim(&left, &right);
             found += trimmed;
-            let (a, b) = (a.to_vec(), b.to_vec());
             let before = a.len() + b.len();
-            (left, right) = in_both(&a, &b, tokens);
+            (left, right) = in_both(a, b, tokens);
             if trimmed == 0 && left.len() + right.len() == before {
                 break;
             }
@@ -265,20 +264,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn equals_another_implementation(a in "[a-f\n]{0,120}", b in "[a-f\n]{0,120}") {
+        fn equals_another_implementation(a in "[a-f]{0,120}", b in "[a-f]{0,120}") {
+            let (x, y) = (a.as_bytes(), b.as_bytes());
             // Single letters as lines.
-            let lines = |text: &str| {
-                text.chars()
-                    .filter(|letter| *letter != '\n')
-                    .flat_map(|letter| [letter, '\n'])
-                    .collect::<String>()
-            };
+            let lines = |text: &str| text.chars().flat_map(|it| [it, '\n']).collect::<String>();
             let (a, b) = (lines(&a), lines(&b));
-            let (x, y): (Vec<char>, Vec<char>) = (
-                a.chars().filter(|c| *c != '\n').collect(),
-                b.chars().filter(|c| *c != '\n').collect(),
-            );
-            let equal = similar::capture_diff_slices(similar::Algorithm::Lcs, &x, &y)
+            let equal = similar::capture_diff_slices(similar::Algorithm::Lcs, x, y)
                 .iter()
                 .map(|op| match op {
                     similar::DiffOp::Equal { len, .. } => *len as u64,

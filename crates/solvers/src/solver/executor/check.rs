@@ -79,13 +79,9 @@ fn advise_shared_build(family: &str) -> &'static str {
 
 /// Whether the program headers of a 64-bit, little-endian ELF file hold `PT_INTERP`.
 fn names_a_loader(head: &[u8]) -> bool {
-    let number = |at: usize, bytes: usize| {
-        Some(
-            head.get(at..at.checked_add(bytes)?)?
-                .iter()
-                .rev()
-                .fold(0, |sum, &byte| sum << 8 | usize::from(byte)),
-        )
+    let number = |at: usize, length: usize| {
+        let bytes = head.get(at..)?.get(..length)?;
+        Some(bytes.iter().rev().fold(0, |sum, &byte| sum << 8 | usize::from(byte)))
     };
     let (Some(first), Some(size), Some(count)) = (number(32, 8), number(54, 2), number(56, 2))
     else {

@@ -44,11 +44,12 @@ impl WarmUp {
 /// The beginning of a script up to its last `set-logic` or `set-option`: these must come before the
 /// solver sets itself up. `None` if something else than settings stands before that.
 pub(super) fn header(script: &str) -> Option<&str> {
-    let Some(last) =
-        ["(set-logic", "(set-option"].iter().filter_map(|command| script.rfind(command)).max()
-    else {
-        return (!script.contains("(reset")).then_some("");
-    };
+    if script.contains("(reset") {
+        return None;
+    }
+
+    let last = script.rfind("(set-logic").max(script.rfind("(set-option"));
+    let Some(last) = last else { return Some("") };
     let header = &script[..last + script[last..].find('\n')?];
     let is_one_setting = |line: &str| {
         line.starts_with("(set-")
@@ -56,7 +57,7 @@ pub(super) fn header(script: &str) -> Option<&str> {
             && line.matches(['(', ')', '"', '|', ';']).count() == 2
     };
     let is_plain = header.len() <= LONGEST_HEADER && header.lines().all(is_one_setting);
-    (is_plain && !script.contains("(reset")).then_some(header)
+    is_plain.then_some(header)
 }
 
 #[cfg(test)]

@@ -13,6 +13,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use super::clone::can_start_in_a_cgroup;
+use super::scratch::subfolders;
 use super::status::Status;
 
 /// If this variable is set, we make no control groups.
@@ -126,7 +127,7 @@ impl Parent {
         let owner = |folder: &Path| {
             folder.file_name()?.to_str()?.strip_prefix(PREFIX)?.split('-').next()?.parse().ok()
         };
-        for folder in subgroups(&self.folder) {
+        for folder in subfolders(&self.folder) {
             // The lock as well as the number: in another container, the number means another
             // process.
             if owner(&folder).is_some_and(Status::has_ended)
@@ -148,13 +149,6 @@ fn locked(folder: &Path) -> Option<File> {
     File::open(folder).ok().filter(|handle| handle.try_lock().is_ok())
 }
 
-fn subgroups(folder: &Path) -> impl Iterator<Item = PathBuf> {
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    entries
-        .filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()))
-        .map(|entry| entry.path())
-}
-
 fn kill(folder: &Path) {
     fs::write(folder.join("cgroup.kill"), "1").ok();
 }
@@ -165,7 +159,7 @@ fn end(folder: &Path) {
     kill(folder);
     let begun = Instant::now();
     loop {
-        subgroups(folder).for_each(|below| end(&below));
+        subfolders(folder).for_each(|below| end(&below));
         let is_busy =
             fs::remove_dir(folder).is_err_and(|error| error.raw_os_error() == Some(libc::EBUSY));
         if !is_busy || begun.elapsed() > PATIENCE {

@@ -16,6 +16,7 @@ use nix::sys::statfs::{TMPFS_MAGIC, statfs};
 use parking_lot::Mutex;
 
 use super::ProcessError;
+use msf_support::storage::rendered::list;
 
 /// How the folders of all our processes begin.
 const PREFIX: &str = "mulstringfuzz-run-";
@@ -61,8 +62,7 @@ impl Scratch {
     }
 
     fn at(medium: Medium) -> Result<Self, ProcessError> {
-        let root = Root::shared(medium)
-            .map_err(|(folder, source)| ProcessError::Scratch { folder, source })?;
+        let root = Root::shared(medium)?;
         Self::below(&root.path.clone(), root)
     }
 
@@ -130,12 +130,14 @@ fn unlock(folder: &Path) {
     let mut pending = vec![folder.to_owned()];
     while let Some(folder) = pending.pop() {
         fs::set_permissions(&folder, Permissions::from_mode(0o700)).ok();
-        let entries = fs::read_dir(&folder).into_iter().flatten().flatten();
-        // A link is no folder, so that nothing outside is touched.
-        pending.extend(
-            entries.filter(|it| it.file_type().is_ok_and(|kind| kind.is_dir())).map(|it| it.path()),
-        );
+        pending.extend(subfolders(&folder));
     }
+}
+
+/// A link is no folder, so that nothing outside is touched.
+pub(super) fn subfolders(folder: &Path) -> impl Iterator<Item = PathBuf> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    entries.filter(|it| it.file_type().is_ok_and(|kind| kind.is_dir())).map(|it| it.path())
 }
 
 /// What the folders lie on.
@@ -180,7 +182,7 @@ struct Root {
 
 impl Root {
     /// The root in use, or a new one.
-    fn shared(medium: Medium) -> Result<Arc<Root>, (PathBuf, io::Error)> {
+    fn shared(medium: Medium) -> Result<Arc<Root>, ProcessError> {
         static CURRENT: [Mutex<Weak<Root>>; 2] = [Mutex::new(Weak::new()), Mutex::new(Weak::new())];
         static SWEPT: Once = Once::new();
         static NEXT: AtomicU64 = AtomicU64::new(0);
@@ -190,10 +192,8 @@ impl Root {
         }
         let parent = medium.folder();
         SWEPT.call_once(|| {
-            [Medium::Memory, Medium::Disk]
-                .map(Medium::folder)
-                .iter()
-                .for_each(|it| sweep(it, SWEEP_AGE));
+            sweep(&Medium::Memory.folder(), SWEEP_AGE);
+            sweep(&Medium::Disk.folder(), SWEEP_AGE);
         });
         // Where process numbers are of several containers, one of ours may be alive under our
         // number.
@@ -207,7 +207,8 @@ impl Root {
                 break path;
             }
         };
-        let root = Arc::new(Root::at(medium, &path).map_err(|source| (path, source))?);
+        let root = Root::at(medium, &path).map(Arc::new);
+        let root = root.map_err(|source| ProcessError::Scratch { folder: path, source })?;
         *current = Arc::downgrade(&root);
         Ok(root)
     }
@@ -229,12 +230,9 @@ impl Drop for Root {
 /// Removes the roots under `parent` that nobody holds locked and that are older than `age`.
 /// Failures are left to the next process: another user's roots, for example, cannot be removed.
 fn sweep(parent: &Path, age: Duration) {
-    let Ok(entries) = fs::read_dir(parent) else { return };
-    for entry in entries.flatten() {
-        if entry.file_name().to_string_lossy().starts_with(PREFIX)
-            && is_abandoned(&entry.path(), age)
-        {
-            fs::remove_dir_all(entry.path()).ok();
+    for (name, path) in list(parent) {
+        if name.starts_with(PREFIX) && is_abandoned(&path, age) {
+            fs::remove_dir_all(path).ok();
         }
     }
 }

@@ -160,12 +160,9 @@ impl Server {
         );
         // Without a preamble each child sets the solver up, and Z3 then fills 16 MB. Huge pages
         // save about a third of such a run.
-        let wants_huge_pages = preamble.is_empty() && std::env::var_os(TUNABLES).is_none();
-        let command = if wants_huge_pages {
-            command.env(TUNABLES, "glibc.malloc.hugetlb=1")
-        } else {
-            command
-        };
+        if preamble.is_empty() && std::env::var_os(TUNABLES).is_none() {
+            command = command.env(TUNABLES, "glibc.malloc.hugetlb=1");
+        }
         let (Child { pid, stdout, stderr: _open, .. }, cgroup) = spawn_lasting(command)?;
         let line = Line {
             control,
@@ -345,11 +342,8 @@ impl Line {
                 Ok(1) => {
                     let mut word = [0; 4];
                     let length = recv(self.control.as_raw_fd(), &mut word, MsgFlags::MSG_DONTWAIT);
-                    return if length == Ok(word.len()) {
-                        Ok(i32::from_ne_bytes(word))
-                    } else {
-                        Err(NotServed::Ended)
-                    };
+                    let reply = (length == Ok(word.len())).then_some(i32::from_ne_bytes(word));
+                    return reply.ok_or(NotServed::Ended);
                 }
                 _ => return Err(NotServed::Ended),
             }

@@ -1,10 +1,13 @@
 //! What the kernel says of a process.
 
 use std::fs;
+use std::path::Path;
 use std::time::Duration;
 
 use nix::time::{clock_getcpuclockid, clock_gettime};
 use nix::unistd::{Pid, SysconfVar, sysconf};
+
+use msf_support::storage::rendered::list;
 
 /// The parts of `/proc/PID/stat` that we need.
 pub(super) struct Status {
@@ -65,12 +68,8 @@ pub(super) fn cpu_clock(pid: i32) -> Option<Duration> {
 
 /// The children of a process, of all its threads.
 pub(super) fn children(pid: i32) -> Vec<i32> {
-    let Ok(threads) = fs::read_dir(format!("/proc/{pid}/task")) else { return Vec::new() };
-    threads
-        .flatten()
-        .filter_map(|thread| listed(&thread.path().join("children").to_string_lossy()))
-        .flatten()
-        .collect()
+    let threads = list(Path::new(&format!("/proc/{pid}/task")));
+    threads.filter_map(|(_, thread)| listed(thread.join("children"))).flatten().collect()
 }
 
 /// Our children that our first thread started, and those that the kernel gave us because their own
@@ -78,10 +77,10 @@ pub(super) fn children(pid: i32) -> Vec<i32> {
 /// does not say.
 pub(super) fn adopted() -> Option<Vec<i32>> {
     let us = std::process::id();
-    listed(&format!("/proc/{us}/task/{us}/children"))
+    listed(format!("/proc/{us}/task/{us}/children"))
 }
 
-fn listed(file: &str) -> Option<Vec<i32>> {
-    let list = fs::read_to_string(file).ok()?;
-    Some(list.split_ascii_whitespace().filter_map(|pid| pid.parse().ok()).collect())
+fn listed(file: impl AsRef<Path>) -> Option<Vec<i32>> {
+    let text = fs::read_to_string(file).ok()?;
+    Some(text.split_ascii_whitespace().filter_map(|pid| pid.parse().ok()).collect())
 }

@@ -147,33 +147,22 @@ mod tests {
 
     #[test]
     fn what_a_profile_cannot_be_like_is_said_with_file_and_line() {
-        let later =
-            "[[solver]]\nname = \"a\"\nlike = \"b\"\n[[solver]]\nname = \"b\"\nlike = \"cvc4\"\n";
         let cases = [
             (
-                later,
+                "like = \"b\"\n[[solver]]\nname = \"b\"\nlike = \"cvc4\"\n",
                 "no solver of this name is defined before it; defined so far: bitwuzla, \
                  bitwuzla-gcov, boolector,",
             ),
-            (
-                "[[solver]]\nname = \"a\"\nlike = \"a\"\n",
-                "no solver of this name is defined before it",
-            ),
-            ("[[solver]]\nname = \"a\"\nlike = 4\n", "`like` must be a string"),
-            ("[[solver]]\nname = \"a\"\nlike = \"cvc4@new\"\n", "is not a version"),
-            (
-                "[[solver]]\nname = \"a\"\nlike = \"cvc4 --quiet\"\n",
-                "options belong in `arguments`",
-            ),
-            (
-                "[[solver]]\nname = \"a\"\nlike = \"cvc4\"\nargument = []\n",
-                "unknown field `argument`",
-            ),
-            ("[[solver]]\nname = \"a\"\n", "missing field"),
+            ("like = \"a\"\n", "no solver of this name is defined before it"),
+            ("like = 4\n", "`like` must be a string"),
+            ("like = \"cvc4@new\"\n", "is not a version"),
+            ("like = \"cvc4 --quiet\"\n", "options belong in `arguments`"),
+            ("like = \"cvc4\"\nargument = []\n", "unknown field `argument`"),
+            ("", "missing field"),
         ];
-        for (text, expected) in cases {
-            let error =
-                with_file(&format!("# A comment.\n{text}")).0.expect_err(expected).to_string();
+        for (keys, expected) in cases {
+            let text = format!("# A comment.\n[[solver]]\nname = \"a\"\n{keys}");
+            let error = with_file(&text).0.expect_err(expected).to_string();
             assert!(
                 error.contains("mine.toml:2: solver a: ") && error.contains(expected),
                 "{error}"

@@ -74,11 +74,7 @@ impl SolverSpec {
     /// An executable of the user's, by its path, which may have its version behind it as labels do.
     fn of_path(path: &str, options: Vec<String>) -> Self {
         let (path, version) = match path.rsplit_once('@') {
-            Some((before, version))
-                if !version.contains('/') && version.parse::<Version>().is_ok() =>
-            {
-                (before, version.parse().ok())
-            }
+            Some((before, version)) if let Ok(version) = version.parse() => (before, Some(version)),
             _ => (path, None),
         };
         // `absolute` would cut `/z3@8/.` to `/z3@8`, which reads as a version. It keeps a last
@@ -228,11 +224,7 @@ fn is_allowed_in_version(character: char) -> bool {
 impl Ord for Version {
     fn cmp(&self, other: &Self) -> Ordering {
         let key = |part: &str| (part.parse::<u64>().ok(), part.to_owned());
-        self.0
-            .split('.')
-            .map(key)
-            .cmp(other.0.split('.').map(key))
-            .then_with(|| self.0.cmp(&other.0))
+        self.0.split('.').map(key).cmp(other.0.split('.').map(key))
     }
 }
 

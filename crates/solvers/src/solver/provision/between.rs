@@ -1,12 +1,12 @@
 //! The releases of a solver that the cache has.
 
 use std::collections::BTreeSet;
-use std::fs;
 
 use super::newest::version_of;
 use super::{Cache, find};
 use crate::solver::installed::Solver;
 use crate::solver::profile::{Profiles, SolverSpec, Version};
+use msf_support::storage::rendered::list;
 
 /// Oldest first, with the options of the two. There are none unless the two differ only in their
 /// versions or builds.
@@ -47,11 +47,9 @@ fn at(version: Version, spec: &SolverSpec, profiles: &Profiles, cache: &Cache) -
 /// Those of all solvers. A folder is named PACKAGE-RELEASE.
 fn versions(cache: &Cache) -> BTreeSet<Version> {
     let mut versions = BTreeSet::new();
-    for folder in fs::read_dir(cache.folder().join("packages")).into_iter().flatten().flatten() {
-        let name = folder.file_name().to_string_lossy().into_owned();
-        versions.extend(
-            name.split('-').filter_map(Version::find_in).map(|release| version_of(&release)),
-        );
+    for (name, _) in list(&cache.folder().join("packages")) {
+        let releases = name.split('-').filter_map(Version::find_in);
+        versions.extend(releases.map(|release| version_of(&release)));
     }
     versions
 }

@@ -203,13 +203,10 @@ fn archives_write_nothing_outside_of_their_folder() {
     let profiles = Profiles::built_in();
     let setup = setup(&profiles, &cache, &interrupt);
     let home = scratch.path().join("home");
-    let files = |folder: &Path| -> Vec<String> {
-        let mut names: Vec<String> = record::files(folder)
-            .iter()
-            .map(|file| file.strip_prefix(folder).expect("inside").display().to_string())
-            .collect();
-        names.sort();
-        names
+    let outside = || {
+        let mut files = record::files(scratch.path());
+        files.retain(|file| !file.starts_with(&home));
+        files
     };
     let zip = "archive = zipfile.ZipFile(sys.argv[1], 'w')\nadd = archive.writestr";
     let tar = "archive = tarfile.open(sys.argv[1], 'w:gz')\n\
@@ -225,13 +222,10 @@ fn archives_write_nothing_outside_of_their_folder() {
         &format!("add('good', 'x')\nadd('../escaped', 'x')\nadd('{}', 'x')", absolute.display()),
     );
     fs::create_dir(&home).expect("a folder");
-    let before = files(scratch.path());
+    let before = outside();
     archive::unpack(&setup, &wheel, &home, archive::PackageKind::Wheel)
         .expect("what is outside is put inside");
-    let outside = |names: Vec<String>| -> Vec<String> {
-        names.into_iter().filter(|name| !name.starts_with("home/")).collect()
-    };
-    assert_eq!(outside(files(scratch.path())), before);
+    assert_eq!(outside(), before);
     assert!(home.join("good").is_file());
     for (name, members) in [
         ("parent.tar.gz", "add('good', 'x')\nadd('../escaped', 'x')".to_owned()),
@@ -249,10 +243,10 @@ fn archives_write_nothing_outside_of_their_folder() {
         ("device.tar.gz", "link('null', '', tarfile.CHRTYPE)".to_owned()),
     ] {
         let file = archive(scratch.path(), name, tar, &members);
-        let before = files(scratch.path());
+        let before = outside();
         let refused = archive::unpack(&setup, &file, &home, archive::PackageKind::Source);
         assert!(matches!(refused, Err(ProvisionError::ToolFailed { .. })), "{name}: {refused:?}");
-        assert_eq!(outside(files(scratch.path())), outside(before), "{name}");
+        assert_eq!(outside(), before, "{name}");
     }
     let good = archive(
         scratch.path(),
