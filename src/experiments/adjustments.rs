@@ -87,12 +87,15 @@ mod tests {
 
     use super::*;
 
-    /// The arms that are left of one of the project's experiments.
-    fn arms_left(file: &str, named: &[&str]) -> anyhow::Result<Vec<String>> {
+    /// One of the project's experiments.
+    fn plan(file: &str) -> Plan {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments").join(file);
+        Plan::specified(&path, "smoke").unwrap()
+    }
+
+    fn arms_left(file: &str, named: &[&str]) -> anyhow::Result<Vec<String>> {
         let arms = named.iter().map(|&name| name.to_owned()).collect();
-        let plan = Adjustments { arms, ..Adjustments::default() }
-            .apply(Plan::specified(&path, "smoke")?, &[])?;
+        let plan = Adjustments { arms, ..Adjustments::default() }.apply(plan(file), &[])?;
         Ok(plan.arms.into_iter().map(|arm| arm.name).collect())
     }
 
@@ -108,26 +111,14 @@ mod tests {
     #[test]
     fn an_option_of_another_kind_is_refused() {
         let adjustments = Adjustments { reference: Some("z3".into()), ..Adjustments::default() };
-        let apply = |name: &str| {
-            let path = Path::new(env!("CARGO_MANIFEST_DIR"))
-                .join("experiments")
-                .join(name)
-                .with_extension("toml");
-            adjustments
-                .apply(Plan::specified(&path, "smoke").unwrap(), &[])
-                .map_err(|error| error.to_string())
-        };
+        let apply = |name: &str| adjustments.apply(plan(&format!("{name}.toml")), &[]);
         assert!(apply("table1").is_ok());
         for (name, kind) in
             [("storm", "hunts"), ("storm-coverage", "coverage"), ("planted", "planted causes")]
         {
-            let said = apply(name).unwrap_err();
-            assert!(
-                said.starts_with(&format!(
-                    "--reference does not apply to an experiment of {kind},"
-                )),
-                "{said}"
-            );
+            let said = apply(name).unwrap_err().to_string();
+            let expected = format!("--reference does not apply to an experiment of {kind},");
+            assert!(said.starts_with(&expected), "{said}");
         }
     }
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::state::{Phase, TaskState};
 use msf_solvers::coverage::{CoverageTotals, Covered};
-use msf_support::storage::{RecordError, RunDirectory, read_json, write_atomically};
+use msf_support::storage::{RecordError, RunDirectory, if_there, read_json, write_atomically};
 
 /// Where it is and what it covered so far: [`Progress`] as one line of JSON, then
 /// [`Covered::encode`]. One file, so that the numbers and the set are of the same moment, whenever
@@ -69,11 +69,7 @@ impl CoverageRun {
 
     /// The two parts of a checkpoint, the second still encoded.
     fn split(path: &Path) -> Result<Option<(Progress, Vec<u8>)>, RecordError> {
-        let bytes = match std::fs::read(path) {
-            Ok(bytes) => bytes,
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
-            Err(error) => return Err(RecordError::read(path)(error)),
-        };
+        let Some(bytes) = if_there(path, std::fs::read)? else { return Ok(None) };
         let end = bytes
             .iter()
             .position(|&byte| byte == b'\n')

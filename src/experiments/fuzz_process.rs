@@ -2,8 +2,6 @@
 //! another release of it.
 
 use std::collections::BTreeMap;
-use std::ffi::OsString;
-use std::fs;
 use std::num::NonZeroUsize;
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -17,6 +15,7 @@ use msf_solvers::solver::process::{self, Command, Interrupt, Limits};
 use msf_support::duration::format_duration;
 use msf_support::storage::file::remove_folder;
 use msf_support::storage::names::DEFECTS;
+use msf_support::storage::rendered::list;
 use msf_support::storage::write_atomically;
 
 const POLL: Duration = Duration::from_millis(250);
@@ -67,28 +66,18 @@ impl FuzzProcess<'_> {
             return Ok((ended, times));
         }
         let said = ended.stderr_text();
-        bail!(
-            "{}",
-            said.lines()
-                .rev()
-                .find_map(|line| line.strip_prefix("error: "))
-                .unwrap_or("fuzz was killed")
-        )
+        let error = said.lines().rev().find_map(|line| line.strip_prefix("error: "));
+        bail!("{}", error.unwrap_or("fuzz was killed"))
     }
 
     fn command(&self) -> anyhow::Result<Command> {
-        let profiles = self
-            .run
-            .jobs
-            .profiles()
-            .into_iter()
-            .flat_map(|file| [OsString::from("--profiles"), file.into()]);
+        let profiles = self.run.jobs.profiles();
         Ok(Command::new(self.program.map(Path::to_owned).map_or_else(std::env::current_exe, Ok)?)
             .args(["fuzz", "--target", self.target, "--reference", self.reference])
             .args(["--jobs", &self.jobs.to_string()])
             .args(["--seed", &self.run.seed().to_string()])
             .args(self.generator.into_iter().flat_map(|generator| ["--generator", generator]))
-            .args(profiles))
+            .args(profiles.into_iter().flat_map(|file| [Path::new("--profiles"), file])))
     }
 }
 
@@ -103,16 +92,12 @@ fn watched<T: Send>(
         let (worker, begun, mut times) = (scope.spawn(work), Instant::now(), Times::new());
         loop {
             let has_ended = worker.is_finished();
-            for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
-                times
-                    .entry(entry.file_name().to_string_lossy().into_owned())
-                    .or_insert(begun.elapsed().as_secs_f64());
+            for (name, _) in list(folder) {
+                times.entry(name).or_insert(begun.elapsed().as_secs_f64());
             }
             if has_ended {
-                return (
-                    worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
-                    times,
-                );
+                let result = worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+                return (result, times);
             }
             std::thread::sleep(POLL);
             halt.filter(|_| !times.is_empty()).inspect(|halt| halt.set());

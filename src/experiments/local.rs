@@ -134,7 +134,8 @@ impl Local {
             let next = queue.lock().pop_front();
             let Some((index, in_use_since)) = next else { break };
             let task = folder.plan.task(index)?;
-            if RunDirectory::is_in_use(&folder.run_of(&task)) {
+            let root = folder.run_of(&task);
+            if RunDirectory::is_in_use(&root) {
                 let since = in_use_since.unwrap_or_else(Instant::now);
                 if since.elapsed() < DYING_PATIENCE {
                     queue.lock().push_back((index, Some(since)));
@@ -143,16 +144,16 @@ impl Local {
                 continue;
             }
             // By its name: its index is another if an arm is added meanwhile.
-            let command = || {
-                Command::new(self.worker.executable())
+            let attempt = || {
+                let command = Command::new(self.worker.executable())
                     .args(["experiment", "task"])
                     .arg(folder.root())
                     .args(["--run", &task.to_string()])
                     .args(&self.worker.arguments)
-                    .env(Choice::VARIABLE, Choice::current().name())
+                    .env(Choice::VARIABLE, Choice::current().name());
+                run(command, &Limits::wall(f64::INFINITY), interrupt)
             };
-            let attempt = || run(command(), &Limits::wall(f64::INFINITY), interrupt);
-            let was_begun = RunDirectory::is_begun(&folder.run_of(&task));
+            let was_begun = RunDirectory::is_begun(&root);
             let mut run = attempt()?;
             // Most often the machine was short of memory for a moment, and nobody is there to start
             // the run again.
@@ -162,10 +163,9 @@ impl Local {
             if run.succeeded() || run.stopped == Some(Stopped::Interrupted) {
                 continue;
             }
-            let was_overtaken = run.exit == Exit::Code(2)
-                && !was_begun
-                && RunDirectory::is_begun(&folder.run_of(&task));
-            if was_overtaken || RunDirectory::is_in_use(&folder.run_of(&task)) {
+            let was_overtaken =
+                run.exit == Exit::Code(2) && !was_begun && RunDirectory::is_begun(&root);
+            if was_overtaken || RunDirectory::is_in_use(&root) {
                 // Somebody else began in the same moment, and may just be between search and
                 // measurement.
                 queue.lock().push_back((index, in_use_since.or_else(|| Some(Instant::now()))));

@@ -29,6 +29,7 @@ use figure::Figure;
 use figure::export::Picture;
 use figure::size::Size;
 use figure::svg::{self, Styles};
+use msf_support::storage::file::unless_missing;
 use msf_support::storage::{RecordError, RunDirectory, write_atomically};
 use plots::Plots;
 use study::Study;
@@ -166,12 +167,7 @@ fn write_figure(figure: &Figure, folder: &Path, size: Size) -> Result<(), Report
     write_atomically(&path("csv"), &figure.data.csv())?;
     let Ok(drawing) = &figure.drawing else {
         for path in ["svg", "png", "pdf"].map(path) {
-            match std::fs::remove_file(&path) {
-                Err(source) if source.kind() != std::io::ErrorKind::NotFound => {
-                    return Err(RecordError::Write { path, source }.into());
-                }
-                _ => {}
-            }
+            unless_missing(std::fs::remove_file(&path)).map_err(RecordError::write(&path))?;
         }
         return Ok(());
     };

@@ -83,12 +83,10 @@ pub mod required {
     use super::{Duration, format_duration, parse_duration};
     use serde::{Deserialize, Deserializer, Serializer, de::Error};
 
-    /// Writes the text.
     pub fn serialize<S: Serializer>(duration: &Duration, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&format_duration(*duration))
     }
 
-    /// Reads the text.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Duration, D::Error> {
         parse_duration(&String::deserialize(deserializer)?).map_err(D::Error::custom)
     }
@@ -97,16 +95,13 @@ pub mod required {
 /// Serde for `Option<Duration>` as such a text.
 pub mod optional {
     use super::{Duration, format_duration, parse_duration};
-    use serde::{Deserialize, Deserializer, Serializer, de::Error};
+    use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
 
     pub fn serialize<S: Serializer>(
         duration: &Option<Duration>,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
-        match duration {
-            Some(duration) => serializer.serialize_str(&format_duration(*duration)),
-            None => serializer.serialize_none(),
-        }
+        duration.map(format_duration).serialize(serializer)
     }
 
     pub fn deserialize<'de, D: Deserializer<'de>>(

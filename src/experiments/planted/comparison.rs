@@ -86,20 +86,20 @@ pub(super) fn table(all: &[Trials], budget: f64, name: fn(&str) -> String) -> Ta
 mod tests {
     use super::*;
 
-    fn table(all: &[Trials], budget: f64) -> String {
-        super::super::tables::summary(&super::table(all, budget, msf_support::markdown::code), RULE)
+    fn trials(arm: &str, search: &str, runs: Vec<Vec<f64>>) -> Trials {
+        Trials { arm: arm.into(), search: search.into(), runs }
+    }
+
+    fn table(all: &[Trials]) -> String {
+        super::super::tables::summary(&super::table(all, 60.0, msf_support::markdown::code), RULE)
     }
 
     #[test]
     fn a_run_without_a_cause_counts_as_its_budget() {
-        let trials = |search: &str, runs| Trials { arm: "a".into(), search: search.into(), runs };
-        let text = table(
-            &[
-                trials("fresh", vec![vec![], vec![20.0]]),
-                trials("work", vec![vec![10.0, 50.0], vec![30.0]]),
-            ],
-            60.0,
-        );
+        let text = table(&[
+            trials("a", "fresh", vec![vec![], vec![20.0]]),
+            trials("a", "work", vec![vec![10.0, 50.0], vec![30.0]]),
+        ]);
         assert!(text.contains("`fresh` | 1 of 2 | 0.5 | > 40.0 | 1.00 | 0.50 |"), "{text}");
         assert!(text.contains("`work` | 2 of 2 | 1.5 | 20.0 | 0.50 | 0.75 |"), "{text}");
         assert!(!text.contains("(all)"), "{text}");
@@ -107,8 +107,7 @@ mod tests {
 
     #[test]
     fn a_search_without_a_finished_run_has_no_numbers() {
-        let trials = |search: &str, runs| Trials { arm: "a".into(), search: search.into(), runs };
-        let text = table(&[trials("fresh", vec![]), trials("work", vec![vec![10.0]])], 60.0);
+        let text = table(&[trials("a", "fresh", vec![]), trials("a", "work", vec![vec![10.0]])]);
         assert!(text.contains("`fresh` | 0 of 0 | – | – | – | – |"), "{text}");
         assert!(text.contains("`work` | 1 of 1 | 1.0 | 10.0 | – | – |"), "{text}");
     }
@@ -117,12 +116,8 @@ mod tests {
     fn several_arms_are_also_pooled() {
         let all =
             [("a", "fresh", 10.0), ("a", "work", 2.0), ("b", "fresh", 30.0), ("b", "work", 18.0)]
-                .map(|(arm, search, seconds)| Trials {
-                    arm: arm.into(),
-                    search: search.into(),
-                    runs: vec![vec![seconds]],
-                });
-        let text = table(&all, 60.0);
+                .map(|(arm, search, seconds)| trials(arm, search, vec![vec![seconds]]));
+        let text = table(&all);
         assert!(
             text.ends_with("| `(all)` | `work` | 2 of 2 | 1.0 | 10.0 | 0.50 | 0.75 |\n"),
             "{text}"

@@ -1,7 +1,6 @@
 //! The planted copy of a solver, which all runs on one set of plants share.
 
 use std::fs::{self, File};
-use std::io::ErrorKind;
 use std::path::Path;
 use std::time::Duration;
 
@@ -17,6 +16,7 @@ use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::failure::NotWritten;
 use msf_support::random::rng_for;
+use msf_support::storage::file::unless_missing;
 use msf_support::storage::{read_json, write_atomically};
 
 /// Scripts on which a planted copy must not contradict the original, and the limit of each. A plant
@@ -44,12 +44,7 @@ pub(super) fn planted(
     }
     let binary = Binary::read(&original.executable, &set.plants)?;
     for stale in [&checked, &copy.executable] {
-        match fs::remove_file(stale) {
-            Err(error) if error.kind() != ErrorKind::NotFound => {
-                return Err(not_written(error).into());
-            }
-            _ => {}
-        }
+        unless_missing(fs::remove_file(stale)).map_err(not_written)?;
     }
     binary.write(&copy.executable, &set.plants).map_err(not_written)?;
     check(original, &copy, set, interrupt)?;

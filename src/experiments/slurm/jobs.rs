@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::names;
 use crate::experiments::{ExperimentError, ExperimentFolder};
-use msf_support::storage::RecordError;
+use msf_support::storage::if_there;
 
 /// All submissions, the latest last.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,12 +32,8 @@ impl Jobs {
     /// Reads the file; without it there are no jobs.
     pub(super) fn read(folder: &ExperimentFolder) -> Result<Self, ExperimentError> {
         let path = path(folder);
-        match std::fs::read(&path) {
-            Ok(json) => serde_json::from_slice(&json)
-                .map_err(|source| ExperimentError::Jobs { path, source }),
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(Jobs::default()),
-            Err(source) => Err(RecordError::Read { path, source }.into()),
-        }
+        let Some(json) = if_there(&path, std::fs::read)? else { return Ok(Jobs::default()) };
+        serde_json::from_slice(&json).map_err(|source| ExperimentError::Jobs { path, source })
     }
 
     /// Writes the file as a whole.

@@ -92,11 +92,8 @@ impl Spec {
             || self.like_fuzz
             || !is_default(&self.settings)
             || !is_default(&self.triage)
-            || self
-                .scale
-                .values()
-                .any(|scale| scale.measure_limit.is_some() || !is_default(&scale.settings))
-            || self.scale.values().any(|scale| !is_default(&scale.triage))
+            || self.scale.values().any(|scale| scale.measure_limit.is_some())
+            || self.scale.values().any(|it| !is_default(&it.settings) || !is_default(&it.triage))
             || self.arm.iter().any(|arm| !is_default(&arm.settings) || !is_default(&arm.triage))
     }
 

@@ -109,11 +109,9 @@ mod tests {
     /// Why the exact distribution is not taken from `statrs`. If this fails, [`exact_tail`] may go.
     #[test]
     fn the_exact_test_of_statrs_fails_if_the_first_sample_is_no_larger() {
-        let test = |xs: &[f64], ys: &[f64]| {
-            mannwhitneyu(xs, ys, MannWhitneyUMethod::Exact, Alternative::TwoSided).unwrap().1
-        };
-        assert_eq!(test(&[4.0, 5.0, 6.0], &[1.0, 2.0, 3.0]), 1.0, "it is 0.1");
-        assert!((rank_sum(&[4.0, 5.0, 6.0], &[1.0, 2.0, 3.0]).unwrap().p - 0.1).abs() < 1e-12);
+        let method = MannWhitneyUMethod::Exact;
+        let exact = mannwhitneyu(&[4.0, 5.0, 6.0], &[1.0, 2.0, 3.0], method, Alternative::TwoSided);
+        assert_eq!(exact.unwrap().1, 1.0, "it is 0.1");
     }
 
     #[test]

@@ -6,7 +6,7 @@ use super::collect::{ArmRuns, Collected};
 use super::layout::{Table, grouped, or_none};
 use super::measure::Measure;
 use crate::experiments::ExperimentError;
-use crate::experiments::statistics::median;
+use crate::experiments::statistics::{mean, median};
 use crate::fuzzing::record::format::FrontRow;
 use msf_support::storage::{names, read_rows};
 
@@ -88,13 +88,11 @@ fn distance(one: &Point, other: &Point) -> f64 {
 
 /// The mean over all pairs; `None` of fewer than two points.
 fn distance_between(points: &[Point]) -> Option<f64> {
-    let pairs = points
-        .iter()
-        .enumerate()
-        .flat_map(|(index, one)| points[index + 1..].iter().map(move |other| (one, other)));
-    let (sum, count) =
-        pairs.fold((0.0, 0), |(sum, count), (one, other)| (sum + distance(one, other), count + 1));
-    (count > 0).then(|| sum / f64::from(count))
+    let mut distances = Vec::new();
+    for (index, one) in points.iter().enumerate() {
+        distances.extend(points[index + 1..].iter().map(|other| distance(one, other)));
+    }
+    mean(&distances)
 }
 
 /// The mean distance to the nearest other point; `None` of fewer than two.

@@ -24,44 +24,33 @@ impl RunOptions {
                     .iter()
                     .zip(&run.further_references)
                     .any(|(asked, run)| is_another(Some(asked), run)));
+        let screening_key = if run.screens { "no-ladder" } else { "ladder" };
         let changed = [
             ("target", is_another(self.target.as_deref(), &run.target)),
             ("reference", is_another(self.reference.as_deref(), &run.reference)),
             ("reference", has_other_references),
-            (
-                if run.screens { "no-ladder" } else { "ladder" },
-                differs(self.screens.as_ref(), Some(&run.screens)),
-            ),
-            ("instrumented", differs(self.instrumented.as_ref(), before.instrumented.as_ref())),
-            ("variant", differs(self.variant.as_ref(), before.variant.as_ref())),
-            ("seed", differs(self.seed.as_ref(), before.seed.as_ref())),
-            ("population", differs(self.population.as_ref(), before.population.as_ref())),
-            ("crossover", differs(self.crossover.as_ref(), before.crossover.as_ref())),
-            ("mutation", differs(self.mutation.as_ref(), before.mutation.as_ref())),
-            ("mutators", differs(self.mutators.as_ref(), Some(&run.mutators))),
-            ("limit", differs(self.limit.as_ref(), before.limit.as_ref())),
-            ("timings", differs(self.timings.as_ref(), Some(&run.timings))),
-            ("observe-limit", differs(self.observe_limit.as_ref(), before.observe_limit.as_ref())),
-            ("generator", differs(self.generator.as_ref(), Some(&run.generator))),
-            ("seeds", differs(self.seeds.as_ref(), before.seeds.as_ref())),
-            ("theories", differs(self.theories.as_ref(), before.theories.as_ref())),
-            ("trace-lines", differs(self.trace_lines.as_ref(), before.trace_lines.as_ref())),
-            ("observe.runs", differs(self.observe.runs.as_ref(), before.observe.runs.as_ref())),
-            (
-                "observe.soft-limit",
-                differs(self.observe.soft_limit.as_ref(), before.observe.soft_limit.as_ref()),
-            ),
-            (
-                "trace.max-lines",
-                differs(self.trace.max_lines.as_ref(), before.trace.max_lines.as_ref()),
-            ),
-            ("coverage.mode", differs(self.coverage.mode.as_ref(), before.coverage.mode.as_ref())),
-            ("learn", differs(self.learn.as_ref(), before.learn.as_ref())),
-            ("known", differs(self.known.as_ref(), before.known.as_ref())),
-            (
-                "coverage.rescore",
-                differs(self.coverage.rescore.as_ref(), before.coverage.rescore.as_ref()),
-            ),
+            (screening_key, differs(self.screens, Some(run.screens))),
+            ("instrumented", differs(self.instrumented, before.instrumented)),
+            ("variant", differs(self.variant, before.variant)),
+            ("seed", differs(self.seed, before.seed)),
+            ("population", differs(self.population, before.population)),
+            ("crossover", differs(self.crossover, before.crossover)),
+            ("mutation", differs(self.mutation, before.mutation)),
+            ("mutators", differs(self.mutators, Some(run.mutators))),
+            ("limit", differs(self.limit, before.limit)),
+            ("timings", differs(self.timings, Some(run.timings))),
+            ("observe-limit", differs(self.observe_limit, before.observe_limit)),
+            ("generator", differs(self.generator, Some(run.generator.clone()))),
+            ("seeds", differs(self.seeds, before.seeds)),
+            ("theories", differs(self.theories, before.theories)),
+            ("trace-lines", differs(self.trace_lines, before.trace_lines)),
+            ("observe.runs", differs(self.observe.runs, before.observe.runs)),
+            ("observe.soft-limit", differs(self.observe.soft_limit, before.observe.soft_limit)),
+            ("trace.max-lines", differs(self.trace.max_lines, before.trace.max_lines)),
+            ("coverage.mode", differs(self.coverage.mode, before.coverage.mode)),
+            ("learn", differs(self.learn, before.learn)),
+            ("known", differs(self.known, before.known)),
+            ("coverage.rescore", differs(self.coverage.rescore, before.coverage.rescore)),
         ];
         if let Some((key, _)) = changed.into_iter().find(|(_, changed)| *changed) {
             return Err(ConfigError::FixedOnResume { key });
@@ -87,6 +76,6 @@ fn is_another(asked: Option<&str>, run: &str) -> bool {
     }
 }
 
-fn differs<T: PartialEq>(wanted: Option<&T>, before: Option<&T>) -> bool {
-    wanted.is_some() && wanted != before
+fn differs<T: PartialEq>(wanted: Option<T>, before: Option<T>) -> bool {
+    wanted.is_some_and(|wanted| before.is_none_or(|before| wanted != before))
 }

@@ -5,6 +5,10 @@ fn settings(text: &str) -> RunOptions {
     toml::from_str(text).expect("valid settings")
 }
 
+fn resolved(text: &str) -> RunConfig {
+    RunConfig::resolve(settings(text)).unwrap()
+}
+
 #[test]
 fn defaults_are_the_papers() {
     let config = RunConfig::resolve(RunOptions::default()).unwrap();
@@ -34,8 +38,7 @@ fn the_command_line_wins_over_the_file() {
 
 #[test]
 fn a_resolved_configuration_reads_back() {
-    let mut config =
-        RunConfig::resolve(settings("budget = '10m'\nvariant = 'stringfuzz'\nseed = 9")).unwrap();
+    let mut config = resolved("budget = '10m'\nvariant = 'stringfuzz'\nseed = 9");
     config.resolved = Some(Resolved {
         target_dialect: Dialect::SmtLib25,
         reference_dialect: Dialect::SmtLib26,
@@ -44,33 +47,27 @@ fn a_resolved_configuration_reads_back() {
         traceless: true,
     });
     let text = config.to_toml().unwrap();
-    assert_eq!(RunConfig::resolve(settings(&text)).unwrap(), config, "{text}");
+    assert_eq!(resolved(&text), config, "{text}");
 }
 
 #[test]
 fn a_target_without_traces_is_crowded_by_distance() {
-    let mut config = RunConfig::resolve(settings("")).unwrap();
+    let mut config = resolved("");
     assert!(config.crowds_by_traces());
     // Runs that were recorded without this key keep their course.
-    let resolved = "[resolved]\ntarget-dialect = 'smtlib-2.5'\nreference-dialect = 'smtlib-2.5'\n\
-                    logic = 'QF_S'\nrejected = []\n";
-    config = RunConfig::resolve(settings(resolved)).unwrap();
+    let table = "[resolved]\ntarget-dialect = 'smtlib-2.5'\nreference-dialect = 'smtlib-2.5'\n\
+                 logic = 'QF_S'\nrejected = []\n";
+    config = resolved(table);
     assert!(config.crowds_by_traces());
-    config = RunConfig::resolve(settings(&format!("{resolved}traceless = true\n"))).unwrap();
+    config = resolved(&format!("{table}traceless = true\n"));
     assert!(!config.crowds_by_traces());
 }
 
 #[test]
 fn unknown_keys_and_bad_ranges_are_refused() {
-    assert!(
-        toml::from_str::<RunOptions>("popsize = 4").unwrap_err().to_string().contains("popsize")
-    );
-    assert!(
-        toml::from_str::<RunOptions>("limit = '5'")
-            .unwrap_err()
-            .to_string()
-            .contains("write a number and a unit")
-    );
+    let refusal = |text| toml::from_str::<RunOptions>(text).unwrap_err().to_string();
+    assert!(refusal("popsize = 4").contains("popsize"));
+    assert!(refusal("limit = '5'").contains("write a number and a unit"));
     let message = RunConfig::resolve(settings("crossover = 1.5")).unwrap_err().to_string();
     assert_eq!(message, "`crossover` must be from 0 to 1, not 1.5");
     assert!(RunConfig::resolve(settings("population = 0")).is_err());
@@ -78,7 +75,7 @@ fn unknown_keys_and_bad_ranges_are_refused() {
 
 #[test]
 fn a_resumed_run_may_change_when_it_stops_and_nothing_else() {
-    let run = RunConfig::resolve(settings("budget = '1m'\npopulation = 8")).unwrap();
+    let run = resolved("budget = '1m'\npopulation = 8");
     let longer = settings("budget = '2m'\npopulation = 8").resuming(&run).unwrap();
     assert_eq!(longer.stop.budget, Some(Duration::from_secs(120)));
     let pinned = RunConfig { target: "z3@5.4.1 a=b".to_owned(), ..run.clone() };
@@ -124,23 +121,22 @@ fn a_solver_that_is_named_by_a_relative_path_is_recorded_by_an_absolute_one() {
 #[test]
 fn observed_runs_are_part_of_the_configuration() {
     let toml = "trace = { max-lines = 7 }\nobserve = { runs = \"apart\", soft-limit = 9 }";
-    let config = RunConfig::resolve(toml::from_str(toml).expect("settings")).expect("sound");
+    let config = resolved(toml);
     assert_eq!((config.trace_max_lines, config.observe_soft_limit), (Some(7), Some(9)));
-    let again: RunOptions = toml::from_str(&config.to_toml().expect("TOML")).expect("settings");
-    assert_eq!(RunConfig::resolve(again).expect("sound"), config);
-    let other = toml::from_str::<RunOptions>("observe = { soft-limit = 8 }").expect("settings");
+    assert_eq!(resolved(&config.to_toml().unwrap()), config);
+    let other = settings("observe = { soft-limit = 8 }");
     assert!(matches!(
         other.resuming(&config),
         Err(ConfigError::FixedOnResume { key: "observe.soft-limit" })
     ));
     // A trace without lines would end every run at its first.
-    let none = RunConfig::resolve(toml::from_str("trace = { max-lines = 0 }").expect("settings"));
+    let none = RunConfig::resolve(settings("trace = { max-lines = 0 }"));
     assert!(matches!(none, Err(ConfigError::Range { key: "trace.max-lines", .. })));
 }
 
 #[test]
 fn only_stringfuzz_times_several_times() {
-    let timings = |text: &str| RunConfig::resolve(settings(text)).unwrap().timings;
+    let timings = |text: &str| resolved(text).timings;
     assert_eq!([timings("variant = 'stringfuzz'"), timings("variant = 'default'")], [8, 1]);
     let few = |variant: &str| timings(&format!("timings = 3\nvariant = '{variant}'"));
     assert_eq!([few("stringfuzz-runtime-difference"), few("only-time")], [3, 1]);
@@ -162,12 +158,8 @@ fn the_file_names_every_variant_and_option() {
         "variant = 'diverse'\nladder = false",
         "variant = 'paper'\nladder = true",
     ] {
-        let config = RunConfig::resolve(settings(text)).unwrap();
-        assert_eq!(
-            RunConfig::resolve(settings(&config.to_toml().unwrap())).unwrap(),
-            config,
-            "{text}"
-        );
+        let config = resolved(text);
+        assert_eq!(resolved(&config.to_toml().unwrap()), config, "{text}");
     }
 }
 

@@ -41,9 +41,8 @@ pub(crate) fn read_members(root: &Path, is_over: bool) -> Result<Vec<u32>, Recor
         return Ok(read_population(root)?.into_keys().collect());
     }
     let checkpoint = Checkpoint::read(&root.join(names::CHECKPOINT))?;
-    Ok(checkpoint.map_or_else(Vec::new, |state| {
-        state.record.population.iter().map(|member| member.id).collect()
-    }))
+    let members = checkpoint.map_or_default(|state| state.record.population);
+    Ok(members.iter().map(|member| member.id).collect())
 }
 
 /// A suspicion with what its folder holds.

@@ -3,8 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use msf_solvers::trace::Trace;
-use msf_support::storage::RecordError;
-use msf_support::storage::file::write_atomically;
+use msf_support::storage::{RecordError, if_there, write_atomically};
 
 /// The folder of traces, one file per script.
 #[derive(Debug)]
@@ -34,12 +33,10 @@ impl TraceStore {
     /// can be made again.
     pub(crate) fn load(&self, id: u32, lines: u64) -> Option<Trace> {
         let path = self.path(id);
-        let trace = match std::fs::read(&path) {
-            Ok(bytes) => Trace::decode_of_length(&bytes, lines)
-                .map_err(|error| RecordError::damaged(&path, error)),
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => return None,
-            Err(source) => Err(RecordError::Read { path, source }),
+        let decode = |bytes: Vec<u8>| {
+            Trace::decode_of_length(&bytes, lines).map_err(|it| RecordError::damaged(&path, it))
         };
+        let trace = if_there(&path, std::fs::read).transpose()?.and_then(decode);
         trace.inspect_err(|error| tracing::warn!(%error, "a trace is lost")).ok()
     }
 

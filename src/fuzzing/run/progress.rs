@@ -21,13 +21,7 @@ impl FuzzRun<'_> {
             } else {
                 self.state.next_generation()
             },
-            blocks: self
-                .state
-                .exploration
-                .history
-                .last()
-                .map(|row| row.blocks)
-                .filter(|_| self.setup.code.is_some()),
+            blocks: self.setup.code.and(self.state.exploration.history.last()).map(|it| it.blocks),
             defects,
             candidates,
             explained,

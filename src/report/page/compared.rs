@@ -112,11 +112,8 @@ fn render_change(change: &Change, out: &Path) -> Markup {
 fn render_queries(compared: &Compared) -> Markup {
     let table = Table::of(&compared.queries)
         .column("verdict", |it| {
-            Cell::tight(&format!(
-                "{}{}",
-                it.outcome.verdict,
-                if it.known { " (known)" } else { "" }
-            ))
+            let known = if it.known { " (known)" } else { "" };
+            Cell::tight(&format!("{}{known}", it.outcome.verdict))
         })
         .column("query", |it| Cell::html(html! { span.name { (it.name) } }))
         .column("target", |it| time(it.outcome.runs.as_ref().map(|runs| &runs.target)))

@@ -157,11 +157,15 @@ impl AppendFile {
 
 /// Removes a folder, if it is there.
 pub fn remove_folder(folder: &Path) -> Result<(), NotWritten> {
-    match std::fs::remove_dir_all(folder) {
-        Err(source) if source.kind() != std::io::ErrorKind::NotFound => {
-            Err(NotWritten { path: folder.to_owned(), source })
-        }
-        _ => Ok(()),
+    let removed = unless_missing(std::fs::remove_dir_all(folder));
+    removed.map_err(|source| NotWritten { path: folder.to_owned(), source })
+}
+
+/// Takes the removal of what is not there for a success.
+pub fn unless_missing(removed: io::Result<()>) -> io::Result<()> {
+    match removed {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        removed => removed,
     }
 }
 

@@ -113,16 +113,10 @@ mod tests {
                 let highest = front.iter().map(of).fold(f64::MIN, f64::max);
                 let lowest = front.iter().map(of).fold(f64::MAX, f64::min);
                 if highest > lowest {
-                    prop_assert!(
-                        front
-                            .iter()
-                            .any(|place| of(place) == highest && distances[*place].is_infinite())
-                    );
-                    prop_assert!(
-                        front
-                            .iter()
-                            .any(|place| of(place) == lowest && distances[*place].is_infinite())
-                    );
+                    for end in [highest, lowest] {
+                        let mut at_end = front.iter().filter(|place| of(place) == end);
+                        prop_assert!(at_end.any(|place| distances[*place].is_infinite()));
+                    }
                 }
             }
             prop_assert!(distances.iter().all(|distance| *distance >= 0.0));
