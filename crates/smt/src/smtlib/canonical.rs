@@ -73,19 +73,9 @@ struct Labelling<'a> {
 impl<'a> Labelling<'a> {
     fn new(script: &'a Script, visits_left: usize) -> Self {
         let declarations: Vec<&Declaration> = script.declarations().collect();
-        let numbers: FxHashMap<Symbol, u32> = declarations
-            .iter()
-            .enumerate()
-            .map(|(number, each)| (each.name, number as u32))
-            .collect();
+        let numbers = declarations.iter().map(|each| each.name).zip(0..).collect();
         let terms = &script.terms;
-        let mut shapes = Vec::with_capacity(terms.len());
-        let mut symbols = Vec::with_capacity(terms.len());
-        for node in 0..terms.len() as u32 {
-            let (shape, symbol) = shape_of(script, TermId(node), &numbers);
-            shapes.push(shape);
-            symbols.push(symbol);
-        }
+        let (shapes, symbols) = terms.ids().map(|it| shape_of(script, it, &numbers)).unzip();
         let mut labelling = Labelling {
             script,
             declarations,
@@ -339,17 +329,10 @@ fn sort_hash(sort: Sort) -> u64 {
         Sort::REGLAN => 0x55,
         Sort::UNKNOWN => 0x56,
         other => {
-            let expression = other.expression();
-            let named = expression
-                .indices
-                .iter()
-                .fold(text_hash(expression.name.as_str()), |hash, &index| {
-                    mix(hash ^ (u64::from(index) + 1))
-                });
-            expression
-                .arguments
-                .iter()
-                .fold(named, |hash, &argument| mix(hash.rotate_left(9) ^ sort_hash(argument)))
+            let (name, indices, arguments) = other.split();
+            let named =
+                indices.iter().fold(text_hash(name), |hash, &it| mix(hash ^ (u64::from(it) + 1)));
+            arguments.iter().fold(named, |hash, &it| mix(hash.rotate_left(9) ^ sort_hash(it)))
         }
     }
 }

@@ -48,16 +48,16 @@ pub fn own_words(text: &str) -> String {
         let inside = rest.trim_start_matches('(');
         let is_printed =
             rest.starts_with('(') && !inside.starts_with("error") && !inside.starts_with(':');
-        let length = if is_printed { expression_length(rest) } else { None };
-        match length {
-            Some(length) => unquoted(&rest[..length], &mut own),
-            None if is_printed => {
-                own.push_str(rest);
-                return own;
-            }
-            None => own.push_str(rest.split_inclusive('\n').next().unwrap_or_default()),
-        }
-        rest = &rest[length.unwrap_or_else(|| rest.find('\n').map_or(rest.len(), |end| end + 1))..];
+        let length = if is_printed {
+            let Some(length) = expression_length(rest) else { return own + rest };
+            unquoted(&rest[..length], &mut own);
+            length
+        } else {
+            let line = rest.split_inclusive('\n').next().unwrap_or_default();
+            own.push_str(line);
+            line.len()
+        };
+        rest = &rest[length..];
     }
     own
 }

@@ -271,12 +271,9 @@ impl Fragment {
     ) -> Result<(), Violation> {
         match parts.head {
             Head::Literal(LiteralKind::String) => {
-                match parts.words.iter().find(|&&character| character > self.largest_code_point) {
-                    Some(&character) => {
-                        Err(Violation::CodePoint(character, self.largest_code_point))
-                    }
-                    None => Ok(()),
-                }
+                let largest = self.largest_code_point;
+                let beyond = parts.words.iter().find(|&&character| character > largest);
+                beyond.map_or(Ok(()), |&character| Err(Violation::CodePoint(character, largest)))
             }
             Head::Operator(op) => self.admits_application(terms, op, parts),
             Head::Function(name) if !self.functions && !defined.contains(&name) => {
@@ -370,10 +367,7 @@ fn alternatives(op: Op, among: &OperatorSet) -> Vec<Op> {
 
 /// Two ground sorts must be the same; a sort with variables may be any.
 fn may_be_equal(one: &SortPattern, other: &SortPattern) -> bool {
-    match (one.ground(), other.ground()) {
-        (Some(one), Some(other)) => one == other,
-        _ => true,
-    }
+    one.ground().zip(other.ground()).is_none_or(|(one, other)| one == other)
 }
 
 /// The letters of logic names and the theories that they stand for. Longer names first, so that
@@ -415,11 +409,8 @@ fn literals_in_order(terms: &Terms, arguments: &[TermId]) -> bool {
         (Head::Literal(LiteralKind::String), &[character]) => Some(character),
         _ => None,
     };
-    arguments
-        .iter()
-        .map(character)
-        .collect::<Option<Vec<u32>>>()
-        .is_some_and(|characters| characters.is_sorted())
+    let characters: Option<Vec<u32>> = arguments.iter().map(character).collect();
+    characters.is_some_and(|it| it.is_sorted())
 }
 
 #[cfg(test)]

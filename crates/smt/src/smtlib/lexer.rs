@@ -216,13 +216,10 @@ impl<'a> Lexer<'a> {
 
     #[cold]
     fn unexpected(&mut self, position: usize, expected: &'static str) -> Option<Token> {
-        let found = match self.text.get(position..).and_then(|rest| rest.chars().next()) {
-            Some(character) => format!("{character:?}"),
-            None => TokenKind::End.description().to_owned(),
-        };
+        let next = self.text.get(position..).and_then(|rest| rest.chars().next());
+        let found = next.map_or(TokenKind::End.description().to_owned(), |it| format!("{it:?}"));
         // Past the offending character, so that a caller who goes on does not meet it again.
-        self.position = position
-            + self.text.get(position..).and_then(|t| t.chars().next()).map_or(0, char::len_utf8);
+        self.position = position + next.map_or(0, char::len_utf8);
         self.error = Some(Box::new(LexicalError { start: position, found, expected }));
         None
     }
@@ -313,11 +310,7 @@ impl<'a> Lexer<'a> {
 
 /// Line and column of a byte offset, both from 1; columns count characters.
 pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
-    let mut offset = offset.min(text.len());
-    while !text.is_char_boundary(offset) {
-        offset -= 1;
-    }
-    let before = &text[..offset];
+    let before = &text[..text.floor_char_boundary(offset)];
     let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
     (
         before.bytes().filter(|&byte| byte == b'\n').count() + 1,

@@ -9,6 +9,7 @@
 //! cvc5 refuses it. So `"é"` is `"\u{c3}\u{a9}"`.
 
 use std::borrow::Cow;
+use std::fmt::Write;
 
 use super::dialect::Dialect;
 use super::lexer::{Lexer, TokenKind};
@@ -54,11 +55,13 @@ fn unicode_escape(text: &str) -> Option<(u32, usize)> {
         }
         None => (digits.get(..4)?, 6),
     };
-    if !digits.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-        return None;
-    }
-    let code_point = u32::from_str_radix(digits, 16).ok()?;
+    let code_point = hexadecimal(digits)?;
     (code_point <= LARGEST_CODE_POINT).then_some((code_point, length))
+}
+
+/// Unlike `from_str_radix`, it takes no sign.
+fn hexadecimal(digits: &str) -> Option<u32> {
+    u32::from_str_radix(digits, 16).ok().filter(|_| !digits.starts_with('+'))
 }
 
 /// A C-style escape: its code point and its length. What is none stands for the character after the
@@ -75,13 +78,7 @@ fn c_escape(text: &str) -> (u32, usize) {
         'a' => 0x07,
         'b' => 0x08,
         'x' => {
-            let digits = after
-                .get(1..3)
-                .filter(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()));
-            return match digits.and_then(|digits| u32::from_str_radix(digits, 16).ok()) {
-                Some(code_point) => (code_point, 4),
-                None => (u32::from('x'), 2),
-            };
+            return after.get(1..3).and_then(hexadecimal).map_or((u32::from('x'), 2), |it| (it, 4));
         }
         '0'..='7' => {
             let digits = after.bytes().take(3).take_while(|byte| (b'0'..=b'7').contains(byte));
@@ -126,15 +123,8 @@ pub fn write(code_points: &[u32], dialect: Dialect, out: &mut String) -> Result<
         rest = &rest[1..];
         match u8::try_from(code_point) {
             Ok(b'"') => out.push_str(if dialect == Dialect::SmtLib20 { "\\\"" } else { "\"\"" }),
-            _ if dialect == Dialect::SmtLib26 => {
-                out.push_str("\\u{");
-                push_hexadecimal(out, code_point, 1);
-                out.push('}');
-            }
-            Ok(_) => {
-                out.push_str("\\x");
-                push_hexadecimal(out, code_point, 2);
-            }
+            _ if dialect == Dialect::SmtLib26 => _ = write!(out, "\\u{{{code_point:x}}}"),
+            Ok(byte) => _ = write!(out, "\\x{byte:02x}"),
             Err(_) => return Err(Unwritable(code_point)),
         }
     }
@@ -173,14 +163,6 @@ pub fn translate(text: &str, from: Dialect, to: Dialect) -> Result<Cow<'_, str>,
     }
     out.push_str(&text[copied..]);
     Ok(Cow::Owned(out))
-}
-
-fn push_hexadecimal(out: &mut String, value: u32, least_digits: u32) {
-    let digits = (32 - value.leading_zeros()).div_ceil(4).max(least_digits);
-    for position in (0..digits).rev() {
-        let digit = (value >> (4 * position)) & 0xF;
-        out.push(char::from_digit(digit, 16).unwrap_or('0'));
-    }
 }
 
 #[cfg(test)]

@@ -60,7 +60,8 @@ impl OperatorSet {
         if let Some(word) = self.words.get_mut(op.index() / 64) {
             *word &= !(1 << (op.index() % 64));
         }
-        self.trim();
+        // Equal sets have equal words.
+        while self.words.pop_if(|word| *word == 0).is_some() {}
     }
 
     pub fn contains(&self, op: Op) -> bool {
@@ -69,16 +70,13 @@ impl OperatorSet {
 
     #[must_use]
     pub fn intersection(&self, other: &Self) -> Self {
-        let words = self.words.iter().zip(&other.words).map(|(a, b)| a & b).collect();
-        Self { words }.trimmed()
+        self.iter().filter(|&op| other.contains(op)).collect()
     }
 
     /// The operators of this set that are not in `other`.
     #[must_use]
     pub fn difference(&self, other: &Self) -> Self {
-        let of_other = other.words.iter().copied().chain(std::iter::repeat(0));
-        let words = self.words.iter().zip(of_other).map(|(a, b)| a & !b).collect();
-        Self { words }.trimmed()
+        self.iter().filter(|&op| !other.contains(op)).collect()
     }
 
     pub fn len(&self) -> usize {
@@ -92,18 +90,6 @@ impl OperatorSet {
     /// The operators, in the order of the table.
     pub fn iter(&self) -> impl Iterator<Item = Op> + '_ {
         table().operators().filter(|&op| self.contains(op))
-    }
-
-    // Equal sets have equal words.
-    fn trim(&mut self) {
-        while self.words.last() == Some(&0) {
-            self.words.pop();
-        }
-    }
-
-    fn trimmed(mut self) -> Self {
-        self.trim();
-        self
     }
 }
 

@@ -34,6 +34,7 @@ use super::term::{TermId, Terms};
 
 pub(crate) use apply::is_array;
 pub use declaration::NamesInText;
+pub(crate) use declaration::is_declaration;
 pub use detect::detect;
 pub use error::ParseError;
 pub(crate) use number::is_of_reals;
@@ -215,6 +216,17 @@ impl<'a> Parser<'a> {
     fn expect(&mut self, kind: TokenKind, expected: &str) -> Parsed<Token> {
         let token = self.token()?;
         if token.kind == kind { Ok(token) } else { Err(self.unexpected(token, expected)) }
+    }
+
+    /// Reads a symbol as a name of the script.
+    fn name(&mut self, expected: &str) -> Parsed<(NameId, Token)> {
+        let token = self.token()?;
+        Ok((self.scope.name(self.symbol_text(token, expected)?), token))
+    }
+
+    /// The first token of a list's next item; `None` after the ')' of the list.
+    fn next_item(&mut self) -> Parsed<Option<Token>> {
+        Ok(Some(self.token()?).filter(|token| token.kind != TokenKind::RightParenthesis))
     }
 
     /// Reads the '(' of a list's next item, or the ')' of the list. Says whether an item follows.

@@ -98,11 +98,9 @@ pub fn print_into(
     let mut printer = Printer::new(out, &script.terms, dialect);
     printer.declared = clashing_declarations(script);
     printer.overloaded = overloads::find_overloaded(script);
-    if script
-        .commands
-        .iter()
-        .any(|it| it.is_other("declare-sort RegLan ") || it.is_other("define-sort RegLan "))
-    {
+    let has_own_reglan =
+        |it: &Command| it.is_other("declare-sort RegLan ") || it.is_other("define-sort RegLan ");
+    if script.commands.iter().any(has_own_reglan) {
         printer.sorts = Dialect::SmtLib26;
     }
     script.commands.iter().try_for_each(|command| printer.command(command, options))
@@ -275,18 +273,8 @@ impl<'a> Printer<'a> {
         self.out.push_str(&with_regex_sort(&text, self.sorts));
     }
 
-    fn numeral(&mut self, mut value: u32) {
-        let mut digits = [0_u8; 10];
-        let mut first = digits.len();
-        loop {
-            first -= 1;
-            digits[first] = b'0' + (value % 10) as u8;
-            value /= 10;
-            if value == 0 {
-                break;
-            }
-        }
-        self.out.extend(digits[first..].iter().map(|&digit| char::from(digit)));
+    fn numeral(&mut self, value: u32) {
+        self.out.push_str(value.format_into(&mut std::fmt::NumBuffer::new()));
     }
 }
 

@@ -126,6 +126,19 @@ impl Command {
         declared.into_iter().chain(self.definitions().iter().map(|it| it.name))
     }
 
+    /// The same, each with the sorts of its parameters and of its result.
+    pub(crate) fn signatures(&self) -> impl Iterator<Item = (Symbol, Vec<Sort>, Sort)> {
+        let declared = match self {
+            Command::Declare(it) => Some((it.name, it.parameters.clone(), it.sort)),
+            _ => None,
+        };
+        let defined = self.definitions().iter().map(|it| {
+            let parameters: Vec<Sort> = it.parameters.iter().map(|&(_, sort)| sort).collect();
+            (it.name, parameters, it.sort)
+        });
+        declared.into_iter().chain(defined)
+    }
+
     pub fn is_definition(&self) -> bool {
         matches!(self, Command::Define(_) | Command::DefineRecursive(_))
     }
@@ -178,9 +191,7 @@ impl Command {
         match self {
             Command::Assert(term) => vec![*term],
             Command::CheckSatAssuming(terms) | Command::GetValue(terms) => terms.clone(),
-            Command::Define(definition) => vec![definition.body],
-            Command::DefineRecursive(list) => list.iter().map(|each| each.body).collect(),
-            _ => Vec::new(),
+            _ => self.definitions().iter().map(|each| each.body).collect(),
         }
     }
 

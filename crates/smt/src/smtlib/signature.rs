@@ -317,11 +317,10 @@ impl Table {
         let fitting = ops
             .iter()
             .find_map(|&op| Some((op, self.signature(op).apply(indices, argument_sorts)?)));
-        match fitting {
-            Some(found) => Ok(found),
-            None if ops.is_empty() => Err(SortError::UnknownOperator { name: name.to_owned() }),
-            None => Err(self.mismatch(name, indices, argument_sorts)),
-        }
+        fitting.ok_or_else(|| match ops {
+            [] => SortError::UnknownOperator { name: name.to_owned() },
+            _ => self.mismatch(name, indices, argument_sorts),
+        })
     }
 
     /// The error for an operator that takes no such arguments.
@@ -364,14 +363,9 @@ impl Table {
                 let general = |each: &Reading| {
                     self.signatures.get(each.op.index()).is_some_and(Signature::is_general)
                 };
-                let last = named.readings.len();
-                let at = named
-                    .readings
-                    .iter()
-                    .position(general)
-                    .filter(|_| !signature.is_general())
-                    .unwrap_or(last);
-                named.readings.insert(at, reading);
+                let at =
+                    named.readings.iter().position(general).filter(|_| !signature.is_general());
+                named.readings.insert(at.unwrap_or(named.readings.len()), reading);
             }
             if !named.ops.contains(&op) {
                 named.ops.push(op);
@@ -395,13 +389,7 @@ impl Signature {
 
     /// The parameters as theory files write them: `(String String)`.
     pub(crate) fn parameters_shown(&self) -> String {
-        let shown: Vec<String> = self
-            .parameters
-            .iter()
-            .map(|pattern| {
-                pattern::Shown(pattern, &self.variables, &self.index_variables).to_string()
-            })
-            .collect();
+        let shown: Vec<String> = self.parameters.iter().map(|it| self.show(it)).collect();
         let more = if self.associativity.is_some() { " …" } else { "" };
         format!("({}{more})", shown.join(" "))
     }

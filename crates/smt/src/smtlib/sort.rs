@@ -25,6 +25,7 @@ pub struct SortExpression {
 }
 
 /// The process-wide table of sorts, in order of interning.
+#[derive(Default)]
 struct Interned {
     expressions: Vec<&'static SortExpression>,
     /// How many names each sort has, written out.
@@ -39,8 +40,7 @@ const BUILT_IN: [&str; 6] = ["Bool", "Int", "Real", "String", "RegLan", "?"];
 const FUNCTION: &str = "->";
 
 static INTERNED: LazyLock<RwLock<Interned>> = LazyLock::new(|| {
-    let mut interned =
-        Interned { expressions: Vec::new(), sizes: Vec::new(), handles: FxHashMap::default() };
+    let mut interned = Interned::default();
     for name in BUILT_IN {
         interned.intern(SortExpression {
             name: Symbol::new(name),
@@ -96,10 +96,7 @@ impl Sort {
         {
             expression.arguments.extend_from_slice(&result.expression().arguments);
         }
-        let found = {
-            let interned = INTERNED.read();
-            interned.handles.get(&expression).copied()
-        };
+        let found = INTERNED.read().handles.get(&expression).copied();
         found.unwrap_or_else(|| INTERNED.write().intern(expression))
     }
 
@@ -110,11 +107,7 @@ impl Sort {
 
     /// The width of a sort of bit-vectors; `None` of any other.
     pub fn width(self) -> Option<u32> {
-        let expression = self.expression();
-        match expression.indices[..] {
-            [width] if expression.name.as_str() == "BitVec" => Some(width),
-            _ => None,
-        }
+        if let ("BitVec", &[width], _) = self.split() { Some(width) } else { None }
     }
 
     /// `(Array index element)`.
@@ -175,6 +168,12 @@ impl Sort {
         BUILT_IN.get(self.0 as usize).copied()
     }
 
+    /// Its name, indices and arguments, for a `match`.
+    pub(crate) fn split(self) -> (&'static str, &'static [u32], &'static [Sort]) {
+        let SortExpression { name, indices, arguments } = self.expression();
+        (name.as_str(), indices, arguments)
+    }
+
     /// What this sort stands for.
     pub fn expression(self) -> &'static SortExpression {
         INTERNED.read().expressions[self.0 as usize]
@@ -190,11 +189,11 @@ impl fmt::Display for Sort {
         if !arguments.is_empty() {
             f.write_str("(")?;
         }
+        let name = super::printer::spell_symbol(name.as_str());
         if indices.is_empty() {
-            super::printer::write_symbol(f, name.as_str())?;
+            f.write_str(&name)?;
         } else {
-            f.write_str("(_ ")?;
-            super::printer::write_symbol(f, name.as_str())?;
+            write!(f, "(_ {name}")?;
             for index in indices {
                 write!(f, " {index}")?;
             }

@@ -264,18 +264,10 @@ impl Terms {
 
     /// A numeral, from a value.
     pub fn numeral(&mut self, value: u64) -> TermId {
-        let mut digits = [0_u32; 20];
-        let mut first = digits.len();
-        let mut rest = value;
-        loop {
-            first -= 1;
-            digits[first] = u32::from(b'0') + (rest % 10) as u32;
-            rest /= 10;
-            if rest == 0 {
-                break;
-            }
-        }
-        self.literal(LiteralKind::Numeral, Sort::INT, &digits[first..])
+        let mut buffer = std::fmt::NumBuffer::new();
+        let text = value.format_into(&mut buffer).as_bytes();
+        let digits: [u32; 20] = std::array::from_fn(|at| text.get(at).map_or(0, |&it| it.into()));
+        self.literal(LiteralKind::Numeral, Sort::INT, &digits[..text.len()])
     }
 
     /// A string literal, from its code points.
@@ -305,8 +297,7 @@ impl Terms {
 
     /// The application of the operator of this name, if one takes these arguments.
     pub fn applied(&mut self, name: &str, arguments: &[TermId]) -> Option<TermId> {
-        let sorts: Vec<Sort> = arguments.iter().map(|&argument| self.sort(argument)).collect();
-        let (op, sort) = table().resolve(name, &[], &sorts).ok()?;
+        let (op, sort) = table().resolve(name, &[], &self.list_sorts(arguments)).ok()?;
         Some(self.apply(op, arguments, sort))
     }
 
@@ -336,6 +327,10 @@ impl Terms {
     #[inline]
     pub fn sort(&self, term: TermId) -> Sort {
         self.nodes[term.0 as usize].sort
+    }
+
+    pub(crate) fn list_sorts(&self, terms: &[TermId]) -> Vec<Sort> {
+        terms.iter().map(|&term| self.sort(term)).collect()
     }
 
     /// A term's arguments (see [`Head`] for those of binders).

@@ -10,6 +10,9 @@ use super::term::{Parts, TermId, Terms};
 impl Terms {
     /// The term like `term` but with these arguments, as many and of the same sorts.
     pub fn with_arguments(&mut self, term: TermId, arguments: &[TermId]) -> TermId {
+        if arguments == self.arguments(term) {
+            return term;
+        }
         // Interning may move the pools that the slices point into.
         let (words, binders) = (self.parts(term).words.to_vec(), self.parts(term).binders.to_vec());
         let Parts { head, sort, .. } = self.parts(term);
@@ -112,10 +115,8 @@ impl Terms {
         root: TermId,
         mut replace: impl FnMut(&mut Terms, TermId) -> Option<TermId>,
     ) -> TermId {
-        self.map_upwards(root, |terms, term, arguments| match replace(terms, term) {
-            Some(replacement) => replacement,
-            None if arguments == terms.arguments(term) => term,
-            None => terms.with_arguments(term, arguments),
+        self.map_upwards(root, |terms, term, arguments| {
+            replace(terms, term).unwrap_or_else(|| terms.with_arguments(term, arguments))
         })
     }
 }

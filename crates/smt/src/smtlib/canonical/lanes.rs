@@ -3,10 +3,7 @@
 /// The finaliser of `SplitMix64`, after an odd offset so that 0 moves too.
 #[inline]
 pub(super) const fn mix(value: u64) -> u64 {
-    let value = value.wrapping_add(0x9e37_79b9_7f4a_7c15);
-    let value = (value ^ (value >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    let value = (value ^ (value >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    value ^ (value >> 31)
+    msf_support::random::mix(value.wrapping_add(0x9e37_79b9_7f4a_7c15))
 }
 
 /// Two independent running hashes of the same words.
@@ -20,8 +17,7 @@ impl Lanes {
 
     #[inline]
     pub(super) fn absorb(&mut self, word: u64) {
-        self.0 = mix(self.0 ^ word);
-        self.1 = mix(self.1.rotate_left(29) ^ word.wrapping_mul(0xd6e8_feb8_6659_fd93));
+        self.absorb_lanes(Lanes(word, word));
     }
 
     #[inline]

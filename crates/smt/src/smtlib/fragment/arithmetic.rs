@@ -4,6 +4,9 @@ use crate::smtlib::signature::Op;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::term::{Head, LiteralKind, TermId, Terms};
 
+const CALCULATIONS: [&str; 11] =
+    ["+", "-", "*", "/", "div", "mod", "abs", "to_real", "to_int", "is_int", "divisible"];
+
 /// Whether `term` is a numeral or the negative of one.
 fn is_constant(terms: &Terms, term: TermId) -> bool {
     match terms.head(term) {
@@ -79,19 +82,7 @@ fn calculates(terms: &Terms, term: TermId) -> bool {
 }
 
 fn is_calculation(op: Op) -> bool {
-    matches!(
-        op.name(),
-        "+" | "-"
-            | "*"
-            | "/"
-            | "div"
-            | "mod"
-            | "abs"
-            | "to_real"
-            | "to_int"
-            | "is_int"
-            | "divisible"
-    )
+    CALCULATIONS.contains(&op.name())
 }
 
 #[cfg(test)]

@@ -362,8 +362,9 @@ impl Parser<'_> {
     /// The fault for a name that neither the script nor the table knows.
     pub(super) fn unknown(&self, name: NameId, offset: u32) -> Fault {
         let symbol = self.scope.symbol(name).as_str();
+        let found = format!("the unknown symbol {symbol}");
         if !self.suggests_names {
-            return Fault::new(offset, format!("the unknown symbol {symbol}"), "a known one");
+            return Fault::new(offset, found, "a known one");
         }
 
         let known = self.scope.declared().chain(table().spellings());
@@ -377,17 +378,9 @@ impl Parser<'_> {
                 .commands
                 .iter()
                 .any(|it| matches!(it, Command::Declare(it) if it.name.as_str() == symbol));
-        let suggestion = was_declared
-            .then(|| {
-                "a pop or reset has removed its declaration; see :global-declarations".to_owned()
-            })
-            .or(suggestion);
-        Fault::new(
-            offset,
-            format!("the unknown symbol {symbol}"),
-            "an operator or a declared symbol",
-        )
-        .with_help(suggestion)
+        let removed = "a pop or reset has removed its declaration; see :global-declarations";
+        let help = if was_declared { Some(removed.to_owned()) } else { suggestion };
+        Fault::new(offset, found, "an operator or a declared symbol").with_help(help)
     }
 
     /// Where the name of the application at `offset` stands; there itself if that is not the next

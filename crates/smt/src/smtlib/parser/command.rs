@@ -81,10 +81,7 @@ impl Parser<'_> {
                 }
             }
             "check-sat" => {
-                let token = self.token()?;
-                if token.kind == TokenKind::RightParenthesis {
-                    return Ok(Command::CheckSat);
-                }
+                let Some(token) = self.next_item()? else { return Ok(Command::CheckSat) };
                 self.lexer.seek(token.start as usize);
                 // Z3 takes assumptions here too.
                 return Ok(Command::CheckSatAssuming(self.terms_of_list(true)?));
@@ -143,17 +140,14 @@ impl Parser<'_> {
     /// Terms up to the ')' of their list.
     fn terms_of_list(&mut self, boolean: bool) -> Parsed<Vec<TermId>> {
         let mut terms = Vec::new();
-        loop {
-            let token = self.token()?;
-            if token.kind == TokenKind::RightParenthesis {
-                return Ok(terms);
-            }
+        while let Some(token) = self.next_item()? {
             let term = self.term_from(token)?;
             if boolean {
                 self.check_sort(term, Sort::BOOL, token.start, "an assumption")?;
             }
             terms.push(term);
         }
+        Ok(terms)
     }
 
     fn level(&mut self, push: bool) -> Parsed<Command> {
@@ -180,8 +174,7 @@ impl Parser<'_> {
     }
 
     fn declaration(&mut self, constant: bool) -> Parsed<Command> {
-        let token = self.token()?;
-        let name = self.scope.name(self.symbol_text(token, "the name to declare")?);
+        let (name, token) = self.name("the name to declare")?;
         let parameters = if constant { Vec::new() } else { self.sorts_of_list()? };
         let sort = self.sort()?;
         self.declare(name, token, &parameters, sort)?;
@@ -191,13 +184,10 @@ impl Parser<'_> {
     pub(super) fn sorts_of_list(&mut self) -> Parsed<Vec<Sort>> {
         self.expect(TokenKind::LeftParenthesis, "'(' and the parameters' sorts")?;
         let mut sorts = Vec::new();
-        loop {
-            let token = self.token()?;
-            if token.kind == TokenKind::RightParenthesis {
-                return Ok(sorts);
-            }
+        while let Some(token) = self.next_item()? {
             sorts.push(self.sort_from(token)?);
         }
+        Ok(sorts)
     }
 
     pub(super) fn declare(
@@ -231,8 +221,7 @@ impl Parser<'_> {
 
     /// `f ((x S)…) S t`, or `f S t`.
     fn definition(&mut self, recursive: bool, has_parameters: bool) -> Parsed<Definition> {
-        let token = self.token()?;
-        let name = self.scope.name(self.symbol_text(token, "the name to define")?);
+        let (name, token) = self.name("the name to define")?;
         let first = self.binders.len();
         let outside = self.scope.mark();
         if has_parameters {
@@ -240,31 +229,31 @@ impl Parser<'_> {
             self.sorted_variables()?;
         }
         let sort = self.sort()?;
-        let parameters = self.binders[first..].to_vec();
-        self.binders.truncate(first);
+        let parameters = self.binders.split_off(first);
         let sorts: Vec<Sort> = parameters.iter().map(|(_, sort)| *sort).collect();
-        if recursive {
+        let body = if recursive {
             // The name is known inside, but a parameter of the same name hides it.
             self.scope.undo(outside);
             self.declare(name, token, &sorts, sort)?;
-        }
-        let inside = self.scope.mark();
-        if recursive {
-            self.bind_parameters(&parameters);
-        }
-        let body = self.body(sort)?;
-        self.scope.undo(if recursive { inside } else { outside });
-        if !recursive {
+            self.recursive_body(&parameters, sort)?
+        } else {
+            let body = self.body(sort)?;
+            self.scope.undo(outside);
             self.declare(name, token, &sorts, sort)?;
-        }
+            body
+        };
         Ok(Definition { name: self.scope.symbol(name), parameters, sort, body })
     }
 
-    fn bind_parameters(&mut self, parameters: &[(Symbol, Sort)]) {
+    fn recursive_body(&mut self, parameters: &[(Symbol, Sort)], sort: Sort) -> Parsed<TermId> {
+        let mark = self.scope.mark();
         for &(parameter, sort) in parameters {
             let name = self.scope.name(parameter.as_str());
             self.scope.set(name, Meaning::Bound(sort));
         }
+        let body = self.body(sort)?;
+        self.scope.undo(mark);
+        Ok(body)
     }
 
     fn body(&mut self, sort: Sort) -> Parsed<TermId> {
@@ -283,8 +272,7 @@ impl Parser<'_> {
         self.expect(TokenKind::LeftParenthesis, "'(' and the prototypes")?;
         let mut prototypes = Vec::new();
         while self.open_next_item("a prototype such as (f ((x Int)) Int)")? {
-            let token = self.token()?;
-            let name = self.scope.name(self.symbol_text(token, "the name to define")?);
+            let (name, token) = self.name("the name to define")?;
             let (first, outside) = (self.binders.len(), self.scope.mark());
             self.expect(TokenKind::LeftParenthesis, "'(' and the parameters")?;
             self.sorted_variables()?;
@@ -301,10 +289,7 @@ impl Parser<'_> {
         self.expect(TokenKind::LeftParenthesis, "'(' and the bodies")?;
         let mut definitions = Vec::new();
         for (name, _, parameters, sort) in prototypes {
-            let mark = self.scope.mark();
-            self.bind_parameters(&parameters);
-            let body = self.body(sort)?;
-            self.scope.undo(mark);
+            let body = self.recursive_body(&parameters, sort)?;
             definitions.push(Definition { name: self.scope.symbol(name), parameters, sort, body });
         }
         self.expect(TokenKind::RightParenthesis, "')' after the bodies")?;

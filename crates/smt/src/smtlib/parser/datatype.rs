@@ -142,30 +142,21 @@ impl<'a> Parser<'a> {
 
     /// Constructors up to the ')' of their list.
     fn constructors_of(&mut self, datatype: &Datatype) -> Parsed<()> {
-        loop {
-            let token = self.token()?;
-            match token.kind {
-                TokenKind::RightParenthesis => return Ok(()),
-                TokenKind::LeftParenthesis => {
-                    let token = self.token()?;
-                    let name = self.symbol_text(token, "a constructor")?;
-                    let parameters = self.selectors(datatype)?;
-                    self.constructor(datatype, token, name, parameters)?;
-                }
-                _ => {
-                    let name = self.symbol_text(token, "a constructor")?;
-                    self.constructor(datatype, token, name, Vec::new())?;
-                }
-            }
+        while let Some(first) = self.next_item()? {
+            let is_list = first.kind == TokenKind::LeftParenthesis;
+            let token = if is_list { self.token()? } else { first };
+            let name = self.symbol_text(token, "a constructor")?;
+            let parameters = if is_list { self.selectors(datatype)? } else { Vec::new() };
+            self.constructor(datatype, token, name, parameters)?;
         }
+        Ok(())
     }
 
     /// `(selector S)…)`: declares the selectors, and returns their sorts.
     fn selectors(&mut self, datatype: &Datatype) -> Parsed<Vec<SortPattern>> {
         let mut sorts = Vec::new();
         while self.open_next_item("a selector such as (head Int)")? {
-            let token = self.token()?;
-            let name = self.scope.name(self.symbol_text(token, "a selector")?);
+            let (name, token) = self.name("a selector")?;
             let sort = self.token()?;
             let sort = self.sort_pattern(sort, &datatype.variables, 0)?;
             self.expect(TokenKind::RightParenthesis, "')' after the selector")?;

@@ -13,7 +13,7 @@ use super::scope::{Meaning, SortMeaning};
 use super::{ParseOptions, Parser};
 
 /// Whether a command of this name, which we do not know, declares something.
-pub(super) fn is_declaration(name: &str) -> bool {
+pub(crate) fn is_declaration(name: &str) -> bool {
     ["declare-", "define-", "synth-"].iter().any(|prefix| name.starts_with(prefix))
 }
 
@@ -81,11 +81,7 @@ impl Parser<'_> {
     /// Symbols up to the ')' of their list; at most as many as a signature has variables.
     pub(super) fn symbols_of_list(&mut self) -> Parsed<Vec<Symbol>> {
         let mut symbols = Vec::new();
-        loop {
-            let token = self.token()?;
-            if token.kind == TokenKind::RightParenthesis {
-                return Ok(symbols);
-            }
+        while let Some(token) = self.next_item()? {
             if symbols.len() == super::super::signature::MAX_VARIABLES {
                 return Err(Fault::new(
                     token.start,
@@ -95,12 +91,12 @@ impl Parser<'_> {
             }
             symbols.push(Symbol::new(self.symbol_text(token, "a sort parameter")?));
         }
+        Ok(symbols)
     }
 
     /// `x S`: a variable of Z3's fixed points, or of a synthesis problem.
     pub(super) fn declare_variable(&mut self) -> Parsed<()> {
-        let name = self.symbol("the name of the variable")?;
-        let name = self.scope.name(name);
+        let (name, _) = self.name("the name of the variable")?;
         let sort = self.sort()?;
         self.scope.set(name, Meaning::Constant(sort));
         Ok(())
@@ -108,8 +104,7 @@ impl Parser<'_> {
 
     /// `p (S…) …`: a relation of Z3's fixed points.
     pub(super) fn declare_relation(&mut self) -> Parsed<()> {
-        let token = self.token()?;
-        let name = self.scope.name(self.symbol_text(token, "the name of the relation")?);
+        let (name, token) = self.name("the name of the relation")?;
         let parameters = self.sorts_of_list()?;
         self.declare(name, token, &parameters, Sort::BOOL)?;
         // The names of its tables may follow.

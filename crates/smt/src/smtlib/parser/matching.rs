@@ -2,7 +2,7 @@
 
 use super::super::lexer::{Token, TokenKind};
 use super::super::printer::spell_symbol;
-use super::super::signature::{Bindings, SortPattern};
+use super::super::signature::Bindings;
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
 use super::super::term::{Head, TermId};
@@ -24,16 +24,12 @@ impl<'a> Parser<'a> {
         let base = frame.base as usize;
         let (first, last) = (self.values[base + 1], self.values[self.values.len() - 1]);
         self.check_sort(last, self.terms.sort(first), frame.offset, "a case of the match")?;
-        let token = self.token()?;
-        match token.kind {
-            TokenKind::LeftParenthesis => self.match_pattern(binders)?,
-            TokenKind::RightParenthesis => {
-                self.expect(TokenKind::RightParenthesis, "')' after the cases of the match")?;
-                return Ok(Some(self.close_binder(Head::Match, first, base, binders)));
-            }
-            _ => return Err(self.unexpected(token, "another case or ')'")),
+        if self.open_next_item("another case or ')'")? {
+            self.match_pattern(binders)?;
+            return Ok(None);
         }
-        Ok(None)
+        self.expect(TokenKind::RightParenthesis, "')' after the cases of the match")?;
+        Ok(Some(self.close_binder(Head::Match, first, base, binders)))
     }
 
     /// Reads a pattern and opens its body. The pattern's text takes the place of a bound variable.
@@ -46,11 +42,7 @@ impl<'a> Parser<'a> {
             let head = self.token()?;
             let constructor = self.symbol_text(head, "a constructor")?;
             let mut variables = Vec::new();
-            loop {
-                let token = self.token()?;
-                if token.kind == TokenKind::RightParenthesis {
-                    break;
-                }
+            while let Some(token) = self.next_item()? {
                 variables.push(self.symbol_text(token, "a variable of the pattern")?);
             }
             self.bind_pattern(head, constructor, &variables, subject)?;
@@ -92,10 +84,7 @@ impl<'a> Parser<'a> {
             let fits = function.constructor
                 && function.parameters.len() == variables.len()
                 && function.result.unify(subject, &mut bindings);
-            let sorts = function
-                .parameters
-                .iter()
-                .map(|parameter: &SortPattern| parameter.instantiate(&bindings));
+            let sorts = function.parameters.iter().map(|it| it.instantiate(&bindings));
             if fits { sorts.collect::<Option<Vec<Sort>>>() } else { None }
         });
         let unknown = || vec![Sort::UNKNOWN; variables.len()];

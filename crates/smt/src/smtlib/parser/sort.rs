@@ -63,28 +63,20 @@ impl Parser<'_> {
             let name = self.token()?;
             let name_text = Symbol::new(self.symbol_text(name, "the name of an indexed sort")?);
             let mut indices = Vec::new();
-            loop {
-                let token = self.token()?;
-                match token.kind {
-                    TokenKind::RightParenthesis => {
-                        return self.named_sort(name, name_text, &indices, Vec::new());
-                    }
-                    _ => indices.push(self.index(token)?),
-                }
+            while let Some(token) = self.next_item()? {
+                indices.push(self.index(token)?);
             }
+            return self.named_sort(name, name_text, &indices, Vec::new());
         }
         if head.kind == TokenKind::LeftParenthesis {
             return Err(Fault::new(head.start, "'('", "the name of a sort"));
         }
         let name = Symbol::new(self.symbol_text(head, "the name of a sort")?);
         let mut arguments = Vec::new();
-        loop {
-            let token = self.token()?;
-            match token.kind {
-                TokenKind::RightParenthesis => return self.named_sort(head, name, &[], arguments),
-                _ => arguments.push(self.sort_pattern(token, variables, depth + 1)?),
-            }
+        while let Some(token) = self.next_item()? {
+            arguments.push(self.sort_pattern(token, variables, depth + 1)?);
         }
+        self.named_sort(head, name, &[], arguments)
     }
 
     /// A numeral index of 32 bits.
@@ -168,20 +160,18 @@ impl Parser<'_> {
                 .map_err(|error| self.sort_fault(token, &error));
         };
         match table().sort(name, indices, &ground) {
-            Ok(sort) => Ok(SortPattern::Sort(sort)),
+            Ok(sort) => return Ok(SortPattern::Sort(sort)),
             // A script declares no sort with indices: it is a solver's own, such as
             // `(_ FiniteField 7)`.
-            Err(SortError::UnknownSort { .. }) if !indices.is_empty() => {
-                Ok(SortPattern::Sort(Sort::new(name, indices, &ground)))
-            }
+            Err(SortError::UnknownSort { .. }) if !indices.is_empty() => {}
             Err(SortError::UnknownSort { .. }) if name.as_str() == "List" && ground.len() == 1 => {
                 self.admit_lists();
-                Ok(SortPattern::Sort(Sort::new(name, indices, &ground)))
             }
             // Z3 reads `(String)` as `String`.
-            Err(_) if self.lenient => Ok(SortPattern::Sort(Sort::new(name, indices, &ground))),
-            Err(error) => Err(self.sort_fault(token, &error)),
+            Err(_) if self.lenient => {}
+            Err(error) => return Err(self.sort_fault(token, &error)),
         }
+        Ok(SortPattern::Sort(Sort::new(name, indices, &ground)))
     }
 
     fn sort_fault(&self, token: Token, error: &SortError) -> Fault {

@@ -76,29 +76,29 @@ impl Parser<'_> {
     fn deliver(&mut self, mut value: TermId, floor: usize) -> Parsed<Option<TermId>> {
         while self.frames.len() > floor {
             let frame = self.frames[self.frames.len() - 1];
-            let finished = match frame.kind {
+            self.values.push(value);
+            value = match frame.kind {
                 FrameKind::Application(_)
                 | FrameKind::Indexed { .. }
                 | FrameKind::Verbatim { .. }
                 | FrameKind::Applied
-                | FrameKind::Binder { .. } => None,
+                | FrameKind::Binder { .. } => return Ok(None),
                 FrameKind::LetValue { names } => {
-                    self.values.push(value);
                     self.after_let_value(frame, names)?;
                     return Ok(None);
                 }
                 FrameKind::LetBody { binders, mark } => {
-                    self.values.push(value);
-                    Some(self.finish_binder(frame, Head::Let, binders, mark)?)
+                    self.finish_binder(frame, Head::Let, binders, mark)?
                 }
                 FrameKind::Quantified { head, binders, mark } => {
                     self.check_sort(value, Sort::BOOL, frame.offset, "the body of a quantifier")?;
-                    self.values.push(value);
-                    Some(self.finish_binder(frame, head, binders, mark)?)
+                    self.finish_binder(frame, head, binders, mark)?
                 }
-                FrameKind::Annotated => Some(self.finish_annotation(value)?),
+                FrameKind::Annotated => {
+                    self.values.pop();
+                    self.finish_annotation(value)?
+                }
                 FrameKind::MatchSubject { binders } => {
-                    self.values.push(value);
                     self.expect(TokenKind::LeftParenthesis, "'(' and the cases of the match")?;
                     self.expect(
                         TokenKind::LeftParenthesis,
@@ -108,19 +108,13 @@ impl Parser<'_> {
                     return Ok(None);
                 }
                 FrameKind::MatchBody { binders, mark } => {
-                    self.values.push(value);
                     match self.after_match_body(frame, binders, mark)? {
-                        Some(finished) => Some(finished),
+                        Some(finished) => finished,
                         None => return Ok(None),
                     }
                 }
             };
-            let Some(finished) = finished else {
-                self.values.push(value);
-                return Ok(None);
-            };
             self.frames.pop();
-            value = finished;
         }
         Ok(Some(value))
     }
@@ -254,19 +248,15 @@ impl Parser<'_> {
     }
 
     fn let_name(&mut self) -> Parsed<()> {
-        let text = self.symbol("the name of a variable")?;
-        let name = self.scope.name(text);
+        let (name, _) = self.name("the name of a variable")?;
         self.let_names.push(name);
         Ok(())
     }
 
     fn after_let_value(&mut self, frame: Frame, names: u32) -> Parsed<()> {
         self.expect(TokenKind::RightParenthesis, "')' after the bound term")?;
-        let token = self.token()?;
-        match token.kind {
-            TokenKind::LeftParenthesis => return self.let_name(),
-            TokenKind::RightParenthesis => {}
-            _ => return Err(self.unexpected(token, "another binding or ')'")),
+        if self.open_next_item("another binding or ')'")? {
+            return self.let_name();
         }
         let (mark, binders) = (self.scope.mark(), self.binders.len() as u32);
         for position in 0..self.let_names.len() - names as usize {
@@ -304,8 +294,7 @@ impl Parser<'_> {
     /// Reads `(x S)…)` and binds the variables, in [`Parser::binders`] too.
     pub(super) fn sorted_variables(&mut self) -> Parsed<()> {
         while self.open_next_item("a sorted variable such as (x Int)")? {
-            let text = self.symbol("the name of a variable")?;
-            let name = self.scope.name(text);
+            let (name, _) = self.name("the name of a variable")?;
             let sort = self.sort()?;
             self.expect(TokenKind::RightParenthesis, "')' after the sorted variable")?;
             self.bind(name, sort);
@@ -335,14 +324,8 @@ impl Parser<'_> {
         base: usize,
         binders: u32,
     ) -> TermId {
-        let parts = Parts {
-            head,
-            sort: self.terms.sort(body),
-            arguments: &self.values[base..],
-            words: &[],
-            binders: &self.binders[binders as usize..],
-        };
-        let term = self.terms.intern(parts);
+        let parts = Parts::plain(head, self.terms.sort(body), &self.values[base..]);
+        let term = self.terms.intern(Parts { binders: &self.binders[binders as usize..], ..parts });
         self.values.truncate(base);
         self.binders.truncate(binders as usize);
         term

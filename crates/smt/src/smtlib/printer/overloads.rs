@@ -20,7 +20,7 @@ pub(super) fn find_overloaded(script: &Script) -> FxHashSet<Symbol> {
 
     for command in &script.commands {
         is_global = command.sets_global_declarations().unwrap_or(is_global);
-        for (name, parameters, sort) in list_signatures(command) {
+        for (name, parameters, sort) in command.signatures() {
             let first = results.entry((name, parameters)).or_insert_with_key(|key| {
                 scoped.extend((level > 0 && !is_global).then(|| (level, key.clone())));
                 sort
@@ -48,19 +48,6 @@ pub(super) fn find_overloaded(script: &Script) -> FxHashSet<Symbol> {
         }
     }
     overloaded
-}
-
-/// The name, the parameters and the result of each function that a command declares or defines.
-fn list_signatures(command: &Command) -> impl Iterator<Item = (Symbol, Vec<Sort>, Sort)> {
-    let declared = match command {
-        Command::Declare(it) => Some((it.name, it.parameters.clone(), it.sort)),
-        _ => None,
-    };
-    let defined = command.definitions().iter().map(|it| {
-        let parameters: Vec<Sort> = it.parameters.iter().map(|&(_, sort)| sort).collect();
-        (it.name, parameters, it.sort)
-    });
-    declared.into_iter().chain(defined)
 }
 
 impl Printer<'_> {

@@ -1,5 +1,7 @@
 //! Prints terms: those that are shallow by recursion, all others with an explicit stack.
 
+use std::fmt::Write;
+
 use super::super::bit_vector;
 use super::super::dialect::Dialect;
 use super::super::literal::{self, Unwritable};
@@ -148,35 +150,24 @@ impl Printer<'_> {
         let Some((&body, values)) = arguments.split_last() else { return };
         self.out.push_str("(let (");
         self.stack.extend([Piece::Text(")"), Piece::Argument(body), Piece::Text(")")]);
-        for (position, (&value, &(name, _))) in
-            values.iter().zip(self.terms.parts(term).binders).enumerate().rev()
-        {
-            let open = Piece::Text(if position > 0 { " (" } else { "(" });
-            self.stack.extend([
-                Piece::Text(")"),
-                Piece::Argument(value),
-                Piece::Symbol(name),
-                open,
-            ]);
-        }
+        self.stack_pairs(term, values, Piece::Symbol);
     }
 
     fn stack_match(&mut self, term: TermId, arguments: &[TermId]) {
         let Some((&scrutinee, bodies)) = arguments.split_first() else { return };
         self.out.push_str("(match");
         self.stack.push(Piece::Text("))"));
-        for (position, (&body, &(pattern, _))) in
-            bodies.iter().zip(self.terms.parts(term).binders).enumerate().rev()
-        {
-            let open = Piece::Text(if position > 0 { " (" } else { " ((" });
-            self.stack.extend([
-                Piece::Text(")"),
-                Piece::Argument(body),
-                Piece::Verbatim(pattern),
-                open,
-            ]);
+        self.stack_pairs(term, bodies, Piece::Verbatim);
+        self.stack.extend([Piece::Text(" ("), Piece::Argument(scrutinee)]);
+    }
+
+    /// Stacks `(b t) (b t)…` of the binders of `term` and these arguments.
+    fn stack_pairs(&mut self, term: TermId, arguments: &[TermId], binder: fn(Symbol) -> Piece) {
+        let pairs = arguments.iter().zip(self.terms.parts(term).binders);
+        for (position, (&argument, &(name, _))) in pairs.enumerate().rev() {
+            let open = Piece::Text(if position > 0 { " (" } else { "(" });
+            self.stack.extend([Piece::Text(")"), Piece::Argument(argument), binder(name), open]);
         }
-        self.stack.push(Piece::Argument(scrutinee));
     }
 
     fn quantifier(&mut self, open: &str, term: TermId, arguments: &[TermId]) {
@@ -258,13 +249,7 @@ impl Printer<'_> {
             LiteralKind::Hexadecimal => self.out.push_str("#x"),
             LiteralKind::Binary => {
                 if let Some(value) = bit_vector::small_of_wide(text) {
-                    self.out.extend([
-                        "(_ bv",
-                        &value.to_string(),
-                        " ",
-                        &text.len().to_string(),
-                        ")",
-                    ]);
+                    let _ = write!(self.out, "(_ bv{value} {})", text.len());
                     return Ok(());
                 }
                 self.out.push_str("#b");

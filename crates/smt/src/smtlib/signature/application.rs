@@ -32,17 +32,10 @@ impl Signature {
             return None;
         }
         if self.variables.is_empty() && self.index_variables.is_empty() {
-            let matches = |(position, &sort): (usize, &Sort)| {
-                matches!(
-                    self.parameter(position, count),
-                    Some(SortPattern::Sort(own)) if *own == sort
-                )
+            let matches = |(position, &sort)| {
+                self.parameter(position, count).and_then(SortPattern::ground) == Some(sort)
             };
-            return if arguments.iter().enumerate().all(matches) {
-                self.result.ground()
-            } else {
-                None
-            };
+            return self.result.ground().filter(|_| arguments.iter().enumerate().all(matches));
         }
         if self.associativity == Some(Associativity::LeftAssoc) && count > 2 {
             // Fold: the widths of `concat` differ from step to step.

@@ -23,17 +23,11 @@ pub(super) type Fault = (usize, String);
 
 impl<'a> Expression<'a> {
     pub(super) fn atom(&self) -> Option<&'a str> {
-        match self.shape {
-            Shape::Atom(text) => Some(text),
-            Shape::List(_) => None,
-        }
+        if let Shape::Atom(text) = self.shape { Some(text) } else { None }
     }
 
     pub(super) fn list(&self) -> Option<&[Expression<'a>]> {
-        match &self.shape {
-            Shape::Atom(_) => None,
-            Shape::List(items) => Some(items),
-        }
+        if let Shape::List(items) = &self.shape { Some(items) } else { None }
     }
 
     /// What is wrong with it, at its place.

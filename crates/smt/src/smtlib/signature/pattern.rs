@@ -1,10 +1,9 @@
 //! Sort patterns: sorts with variables, as the signatures of overloaded operators have them, and
 //! their matching.
 
-use std::fmt;
-
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
+use super::Signature;
 
 /// How many sort variables, and how many numeral variables, one signature may have.
 pub const MAX_VARIABLES: usize = 8;
@@ -13,8 +12,7 @@ pub const MAX_VARIABLES: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum IndexPattern {
     Numeral(u32),
-    /// The numeral variable with this position in
-    /// [`Signature::index_variables`](super::Signature::index_variables).
+    /// The numeral variable with this position in [`Signature::index_variables`].
     Variable(u8),
     /// `(+ a b)`
     Sum(Box<IndexPattern>, Box<IndexPattern>),
@@ -29,8 +27,7 @@ pub enum IndexPattern {
 pub enum SortPattern {
     /// A sort without variables.
     Sort(Sort),
-    /// The sort variable with this position in
-    /// [`Signature::variables`](super::Signature::variables).
+    /// The sort variable with this position in [`Signature::variables`].
     Variable(u8),
     /// A compound sort: `(Array X Y)`, `(_ BitVec m)`.
     Application { name: Symbol, indices: Vec<IndexPattern>, arguments: Vec<SortPattern> },
@@ -68,18 +65,13 @@ impl IndexPattern {
     }
 
     fn signed_value(&self, bindings: &Bindings<'_>) -> Option<i64> {
-        Some(match self {
-            IndexPattern::Sum(a, b) => {
-                a.signed_value(bindings)?.checked_add(b.signed_value(bindings)?)?
-            }
-            IndexPattern::Difference(a, b) => {
-                a.signed_value(bindings)?.checked_sub(b.signed_value(bindings)?)?
-            }
-            IndexPattern::Product(a, b) => {
-                a.signed_value(bindings)?.checked_mul(b.signed_value(bindings)?)?
-            }
-            leaf => i64::from(leaf.value(bindings)?),
-        })
+        let value = |operand: &IndexPattern| operand.signed_value(bindings);
+        match self {
+            IndexPattern::Sum(a, b) => value(a)?.checked_add(value(b)?),
+            IndexPattern::Difference(a, b) => value(a)?.checked_sub(value(b)?),
+            IndexPattern::Product(a, b) => value(a)?.checked_mul(value(b)?),
+            leaf => leaf.value(bindings).map(i64::from),
+        }
     }
 
     pub(super) fn mentions(&self, variable: usize) -> bool {
@@ -176,18 +168,15 @@ impl SortPattern {
                     && sort != Sort::UNKNOWN
             }
             SortPattern::Application { name, indices, arguments } => {
-                let expression = sort.expression();
-                expression.name == *name
-                    && expression.indices.len() == indices.len()
-                    && expression.arguments.len() == arguments.len()
-                    && indices
-                        .iter()
-                        .zip(&expression.indices)
-                        .all(|(index, &numeral)| index.unify(numeral, bindings))
+                let own = sort.expression();
+                own.name == *name
+                    && own.indices.len() == indices.len()
+                    && own.arguments.len() == arguments.len()
+                    && indices.iter().zip(&own.indices).all(|(it, &own)| it.unify(own, bindings))
                     && arguments
                         .iter()
-                        .zip(&expression.arguments)
-                        .all(|(argument, &sort)| argument.unify(sort, bindings))
+                        .zip(&own.arguments)
+                        .all(|(it, &own)| it.unify(own, bindings))
             }
         }
     }
@@ -208,42 +197,31 @@ impl SortPattern {
     }
 }
 
-/// Writes a pattern as theory files do, with the names that the signature gives its variables.
-pub(super) struct Shown<'a>(pub &'a SortPattern, pub &'a [Symbol], pub &'a [Symbol]);
-
-impl fmt::Display for Shown<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Shown(pattern, sorts, numerals) = *self;
+impl Signature {
+    /// A pattern as theory files write it, with the names that this signature gives its variables.
+    pub(super) fn show(&self, pattern: &SortPattern) -> String {
         match pattern {
-            SortPattern::Sort(sort) => sort.fmt(f),
-            SortPattern::Variable(variable) => write!(f, "{}", sorts[usize::from(*variable)]),
+            SortPattern::Sort(sort) => sort.to_string(),
+            SortPattern::Variable(variable) => self.variables[usize::from(*variable)].to_string(),
             SortPattern::Application { name, indices, arguments } => {
-                f.write_str(if indices.is_empty() { "(" } else { "(_ " })?;
-                name.fmt(f)?;
-                for index in indices {
-                    f.write_str(" ")?;
-                    write_index(f, index, numerals)?;
-                }
-                for argument in arguments {
-                    write!(f, " {}", Shown(argument, sorts, numerals))?;
-                }
-                f.write_str(")")
+                let mut words = vec![name.to_string()];
+                words.extend(indices.iter().map(|index| self.show_index(index)));
+                words.extend(arguments.iter().map(|argument| self.show(argument)));
+                format!("({}{})", if indices.is_empty() { "" } else { "_ " }, words.join(" "))
             }
         }
     }
-}
 
-fn write_index(f: &mut fmt::Formatter<'_>, index: &IndexPattern, names: &[Symbol]) -> fmt::Result {
-    let (operator, a, b) = match index {
-        IndexPattern::Numeral(numeral) => return write!(f, "{numeral}"),
-        IndexPattern::Variable(variable) => return write!(f, "{}", names[usize::from(*variable)]),
-        IndexPattern::Sum(a, b) => ('+', a, b),
-        IndexPattern::Difference(a, b) => ('-', a, b),
-        IndexPattern::Product(a, b) => ('*', a, b),
-    };
-    write!(f, "({operator} ")?;
-    write_index(f, a, names)?;
-    f.write_str(" ")?;
-    write_index(f, b, names)?;
-    f.write_str(")")
+    fn show_index(&self, index: &IndexPattern) -> String {
+        let (operator, a, b) = match index {
+            IndexPattern::Numeral(numeral) => return numeral.to_string(),
+            IndexPattern::Variable(it) => {
+                return self.index_variables[usize::from(*it)].to_string();
+            }
+            IndexPattern::Sum(a, b) => ('+', a, b),
+            IndexPattern::Difference(a, b) => ('-', a, b),
+            IndexPattern::Product(a, b) => ('*', a, b),
+        };
+        format!("({operator} {} {})", self.show_index(a), self.show_index(b))
+    }
 }

@@ -16,7 +16,7 @@ const MAX_OPERATOR_VARIABLES: usize = 4;
 /// a thousand values.
 const MAX_FREE_NUMERALS: usize = 2;
 
-/// What is wrong with a theory file, and where.
+/// What is wrong with a theory file or a file of operator classes, and where.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{file}:{line}:{column}: {message}")]
 pub struct TheoryError {
@@ -272,14 +272,11 @@ impl Reader<'_> {
         let arguments: Result<Vec<SortPattern>, Fault> =
             arguments.iter().map(|argument| self.sort(argument, scope)).collect();
         let (indices, arguments, name) = (indices?, arguments?, Symbol::new(name));
-        let numerals: Option<Vec<u32>> = indices
-            .iter()
-            .map(
-                |index| {
-                    if let IndexPattern::Numeral(numeral) = index { Some(*numeral) } else { None }
-                },
-            )
-            .collect();
+        let numeral = |index: &IndexPattern| match index {
+            IndexPattern::Numeral(numeral) => Some(*numeral),
+            _ => None,
+        };
+        let numerals: Option<Vec<u32>> = indices.iter().map(numeral).collect();
         let ground: Option<Vec<Sort>> = arguments.iter().map(SortPattern::ground).collect();
         match (numerals, ground) {
             (Some(numerals), Some(ground)) => match self.table.sort(name, &numerals, &ground) {
