@@ -94,10 +94,10 @@ fn core(name: &str) -> Option<Rule> {
         "distinct" => Rule::Distinct,
         "true" => Rule::Strict(|_| Ok(Value::Bool(true))),
         "false" => Rule::Strict(|_| Ok(Value::Bool(false))),
-        "not" => Rule::Strict(|call| Ok(Value::Bool(!call.boolean(0)?))),
+        "not" => Rule::Strict(|call| Ok(Value::Bool(!*call.boolean(0)?))),
         "xor" => Rule::Strict(|call| {
             (0..call.arguments.len())
-                .try_fold(false, |odd, at| Ok(odd ^ call.boolean(at)?))
+                .try_fold(false, |odd, at| Ok(odd ^ *call.boolean(at)?))
                 .map(Value::Bool)
         }),
         _ => return None,
@@ -163,14 +163,7 @@ impl<'a> Call<'a> {
         self.arguments.get(position).ok_or_else(|| self.unsupported())
     }
 
-    fn boolean(&self, position: usize) -> Result<bool, Open> {
-        if let Value::Bool(value) = self.argument(position)? {
-            Ok(*value)
-        } else {
-            Err(self.unsupported())
-        }
-    }
-
+    argument_of_sort!(boolean, Bool, bool);
     argument_of_sort!(integer, Int, BigInt);
     argument_of_sort!(real, Real, BigRational);
     argument_of_sort!(bits, BitVector, BitVector);

@@ -1,7 +1,7 @@
 //! Regular languages: expressions in normal form, and the questions that terms ask about them.
 //!
-//! Values hold a [`Language`], an expression that owns its parts, and [`Languages`] answers
-//! questions about it. Within, a [`Regex`] is a handle into a pool, [`Regexes`], whose constructors
+//! Values hold a [`Language`], an expression that owns its parts. Questions are asked
+//! about its [`Regex`], which is a handle into a pool, [`Regexes`], whose constructors
 //! (`regex/build.rs`) bring expressions into a normal form: equal normal forms are equal handles.
 //! Membership is decided by Brzozowski's derivatives (`regex/derivative.rs`), which know complement
 //! and intersection as well as union; equivalence by exploring all of them
@@ -16,7 +16,6 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 pub use self::budget::{Budget, DEFAULT_STEPS, GaveUp};
 use self::class::Class;
 pub use self::expression::{Form, Language};
-pub use self::languages::Languages;
 pub use self::search::ReplaceError;
 
 mod budget;
@@ -109,6 +108,8 @@ pub struct Regexes {
     characters: FxHashMap<u32, Regex>,
     table: HashTable<u32>,
     derivatives: FxHashMap<(Regex, u32), Regex>,
+    /// The handles of [`Language`]s, by their digests.
+    handles: FxHashMap<u128, Regex>,
     /// Empty between calls; kept for its memory.
     scratch: Vec<Regex>,
 }
@@ -130,6 +131,7 @@ impl Regexes {
             characters: FxHashMap::default(),
             table: HashTable::new(),
             derivatives: FxHashMap::default(),
+            handles: FxHashMap::default(),
             scratch: Vec::new(),
         };
         pool.intern(Node::None);
@@ -153,6 +155,25 @@ impl Regexes {
 
     fn list(&self, list: List) -> &[Regex] {
         &self.operands[list.range()]
+    }
+
+    /// Visits the operands in which a word of the language may begin.
+    fn visit_leading(&self, regex: Regex, mut visit: impl FnMut(Regex)) {
+        match self.node(regex) {
+            Node::None | Node::Epsilon | Node::Class(_) => {}
+            Node::Concat(head, rest) => {
+                visit(head);
+                if self.is_nullable(head) {
+                    visit(rest);
+                }
+            }
+            Node::Union(list) | Node::Intersection(list) => {
+                self.list(list).iter().copied().for_each(visit);
+            }
+            Node::Complement(inner) | Node::Star(inner) | Node::Loop { body: inner, .. } => {
+                visit(inner);
+            }
+        }
     }
 
     /// The handle of a node: an old one if there is an equal node.

@@ -91,20 +91,14 @@ impl Value {
             Sort::REGLAN | Sort::UNKNOWN => return None,
             _ => {}
         }
-        let expression = sort.expression();
-        match (
-            expression.name.as_str(),
-            expression.indices.as_slice(),
-            expression.arguments.as_slice(),
-        ) {
+        match sort.split() {
             ("BitVec", &[width], []) => (width <= BitVector::WIDEST).then(|| Value::bits(width, 0)),
-            ("Array", [], &[index, element]) => Some(Value::Array(Arc::new(Array::constant(
-                index,
-                element,
-                Value::default_of(element)?,
-            )))),
+            ("Array", [], &[index, element]) => {
+                let array = Array::constant(index, element, Value::default_of(element)?);
+                Some(Value::Array(Arc::new(array)))
+            }
             ("Seq", [], &[element]) => Some(Value::sequence(element, Vec::new())),
-            (name, [], _) if !table().sort_names().contains(&expression.name) => {
+            (name, [], _) if !table().sort_names().contains(&sort.expression().name) => {
                 Some(Value::Abstract(sort, Symbol::new(&format!("{name}!val!0"))))
             }
             _ => None,

@@ -4,7 +4,7 @@
 use std::cell::{Cell, RefCell};
 
 use super::evaluate::Open;
-use super::regex::{Budget, DEFAULT_STEPS, Languages};
+use super::regex::{Budget, DEFAULT_STEPS, Language, Regex, Regexes};
 use super::sequence::MAX_LENGTH;
 use super::value::Value;
 
@@ -19,7 +19,7 @@ const DIGITS_PER_WORD: u64 = 19;
 #[derive(Debug, Default)]
 pub(super) struct Work {
     steps: Cell<u64>,
-    languages: RefCell<Languages>,
+    languages: RefCell<Regexes>,
 }
 
 impl Work {
@@ -100,16 +100,19 @@ impl Work {
         self.take_steps(left_words.saturating_mul(right_words) / WORD_OPERATIONS_PER_STEP)
     }
 
-    /// Asks about regular languages. Each derivative is a step. One question gets no more than the
-    /// default budget, so that other arguments of a connective can still decide.
+    /// Asks about a regular language. Each derivative is a step. One question gets no more than
+    /// the default budget, so that other arguments of a connective can still decide.
     pub(super) fn ask<T>(
         &self,
-        question: impl FnOnce(&mut Languages, &mut Budget) -> T,
+        language: &Language,
+        question: impl FnOnce(&mut Regexes, Regex, &mut Budget) -> T,
     ) -> Result<T, Open> {
         // One more than is left, so that a question for which that is too little is out of steps.
         let allowed = self.steps.get().saturating_add(1).min(DEFAULT_STEPS.into());
         let mut budget = Budget::new(allowed as u32);
-        let answer = question(&mut self.languages.borrow_mut(), &mut budget);
+        let mut pool = self.languages.borrow_mut();
+        let regex = pool.handle(language);
+        let answer = question(&mut pool, regex, &mut budget);
 
         self.take_steps(allowed - budget.steps_left())?;
         Ok(answer)

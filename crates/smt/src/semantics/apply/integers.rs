@@ -3,7 +3,7 @@
 
 use num_bigint::BigInt;
 use num_integer::Integer;
-use num_traits::{Signed, Zero};
+use num_traits::{CheckedEuclid, Signed};
 
 use super::super::evaluate::Open;
 use super::super::interpretation::Partial;
@@ -13,10 +13,10 @@ use super::{Rule, numbers};
 pub(super) fn rule(name: &str) -> Option<Rule> {
     Some(match name {
         "div" => Rule::Partial(Partial::Div, |call| {
-            Ok(Value::Int(divided(call.integer(0)?, call.integer(1)?).ok_or(Open::Free)?.0))
+            call.integer(0)?.checked_div_euclid(call.integer(1)?).map(Value::Int).ok_or(Open::Free)
         }),
         "mod" => Rule::Partial(Partial::Mod, |call| {
-            Ok(Value::Int(divided(call.integer(0)?, call.integer(1)?).ok_or(Open::Free)?.1))
+            call.integer(0)?.checked_rem_euclid(call.integer(1)?).map(Value::Int).ok_or(Open::Free)
         }),
         "abs" => Rule::Strict(|call| Ok(Value::Int(call.integer(0)?.abs()))),
         "divisible" => Rule::Strict(|call| {
@@ -25,18 +25,4 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
         }),
         _ => return numbers::rule::<BigInt>(name),
     })
-}
-
-/// Quotient and remainder with `0 <= remainder < |divisor|`; none of a division by zero.
-pub(super) fn divided(dividend: &BigInt, divisor: &BigInt) -> Option<(BigInt, BigInt)> {
-    if divisor.is_zero() {
-        return None;
-    }
-    // Rounding down leaves a remainder of the divisor's sign.
-    let (quotient, remainder) = dividend.div_mod_floor(divisor);
-    if remainder.is_negative() {
-        Some((quotient + 1, remainder - divisor))
-    } else {
-        Some((quotient, remainder))
-    }
 }

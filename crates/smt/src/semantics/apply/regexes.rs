@@ -1,8 +1,7 @@
 //! The theory of strings: regular languages, and what asks about them.
 
 use super::super::evaluate::{Open, Outcome};
-use super::super::regex::{Form, GaveUp, Language, ReplaceError};
-use super::super::sequence::TooLong;
+use super::super::regex::{Budget, Form, GaveUp, Language, Regex, Regexes, ReplaceError};
 use super::super::value::Value;
 use super::super::work::Work;
 use super::strings::{too_long, value};
@@ -12,21 +11,18 @@ pub(super) fn rule(name: &str) -> Option<Rule> {
     Some(Rule::Strict(match name {
         "str.in_re" => |call| {
             let (text, language) = (call.text(0)?, call.language(1)?);
-            decided(call.work.ask(|it, budget| it.matches(text, language, budget))?)
-                .map(Value::Bool)
+            let found =
+                call.work.ask(language, |pool, it, budget| pool.matches(text, it, budget))?;
+            Ok(Value::Bool(found?))
         },
-        "str.replace_re" => |call| {
-            let (text, language, by) = (call.text(0)?, call.language(1)?, call.text(2)?);
-            replaced(call.work.ask(|it, budget| it.replace(text, language, by, budget))?)
-        },
-        "str.replace_re_all" => |call| {
-            let (text, language, by) = (call.text(0)?, call.language(1)?, call.text(2)?);
-            replaced(call.work.ask(|it, budget| it.replace_all(text, language, by, budget))?)
-        },
+        "str.replace_re" => |call| replaced(call, Regexes::replace),
+        "str.replace_re_all" => |call| replaced(call, Regexes::replace_all),
         "str.indexof_re" => |call| {
             let (text, language, start) = (call.text(0)?, call.language(1)?, call.integer(2)?);
-            decided(call.work.ask(|it, budget| it.index_of(text, language, start, budget))?)
-                .map(Value::Int)
+            let found = call
+                .work
+                .ask(language, |pool, it, budget| pool.index_of(text, it, start, budget))?;
+            Ok(Value::Int(found?))
         },
         "str.to_re" => |call| Ok(constant(Form::Word(call.text(0)?.into()))),
         "re.range" => |call| {
@@ -73,17 +69,27 @@ fn of_all(call: &Call<'_>, form: Form) -> Outcome {
 
 /// Whether two regular languages are the same.
 pub(super) fn equal(left: &Language, right: &Language, work: &Work) -> Result<bool, Open> {
-    decided(work.ask(|it, budget| it.equivalent(left, right, budget))?)
+    let is_equal = work.ask(left, |pool, left, budget| {
+        let right = pool.handle(right);
+        pool.equivalent(left, right, budget)
+    })?;
+    Ok(is_equal?)
 }
 
-fn decided<T>(result: Result<T, GaveUp>) -> Result<T, Open> {
-    result.map_err(|GaveUp| Open::GaveUp("a regular language that takes too much work"))
+impl From<GaveUp> for Open {
+    fn from(GaveUp: GaveUp) -> Self {
+        Open::GaveUp("a regular language that takes too much work")
+    }
 }
 
-fn replaced(result: Result<Vec<u32>, ReplaceError>) -> Outcome {
-    match result {
+type Replace =
+    fn(&mut Regexes, &[u32], Regex, &[u32], &mut Budget) -> Result<Vec<u32>, ReplaceError>;
+
+fn replaced(call: &Call<'_>, replace: Replace) -> Outcome {
+    let (text, language, by) = (call.text(0)?, call.language(1)?, call.text(2)?);
+    match call.work.ask(language, |pool, it, budget| replace(pool, text, it, by, budget))? {
         Ok(code_points) => Ok(value(&code_points)),
-        Err(ReplaceError::GaveUp(error)) => decided(Err(error)),
-        Err(ReplaceError::TooLong(TooLong)) => Err(too_long(TooLong)),
+        Err(ReplaceError::GaveUp(error)) => Err(error.into()),
+        Err(ReplaceError::TooLong(error)) => Err(too_long(error)),
     }
 }

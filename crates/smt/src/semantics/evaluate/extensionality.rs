@@ -23,8 +23,7 @@ impl Evaluator<'_> {
     }
 
     fn arrays_differ(&mut self, left: TermId, right: TermId) -> bool {
-        let sort = self.terms().sort(left).expression();
-        let ("Array", &[index_sort, _]) = (sort.name.as_str(), sort.arguments.as_slice()) else {
+        let ("Array", _, &[index_sort, _]) = self.terms().sort(left).split() else {
             return false;
         };
         if mentions_languages(index_sort) || self.work.is_used_up() {

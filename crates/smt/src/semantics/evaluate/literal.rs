@@ -18,30 +18,19 @@ pub(super) const TOO_WIDE: &str = "a bit-vector wider than a million bits";
 
 /// The value of a literal, from its text and sort.
 pub(super) fn literal(kind: LiteralKind, text: &[u32], sort: Sort) -> Outcome {
-    if kind == LiteralKind::String {
-        return Ok(Value::String(text.into()));
-    }
-    let gave_up = match kind {
-        LiteralKind::Decimal if text.len() > MOST_DECIMAL_DIGITS => {
-            Some("a decimal of more than 20,000 digits")
-        }
-        LiteralKind::Numeral if text.len() > MOST_DIGITS => {
-            Some("a numeral of more than 300,000 digits")
-        }
-        LiteralKind::Binary if text.len() > BitVector::WIDEST as usize => Some(TOO_WIDE),
-        LiteralKind::Hexadecimal if text.len() > BitVector::WIDEST as usize / 4 => Some(TOO_WIDE),
-        _ => None,
+    let (radix, most_digits, too_long) = match kind {
+        LiteralKind::Binary => (2, BitVector::WIDEST as usize, TOO_WIDE),
+        LiteralKind::Hexadecimal => (16, BitVector::WIDEST as usize / 4, TOO_WIDE),
+        LiteralKind::Decimal => (10, MOST_DECIMAL_DIGITS, "a decimal of more than 20,000 digits"),
+        LiteralKind::Numeral => (10, MOST_DIGITS, "a numeral of more than 300,000 digits"),
+        LiteralKind::String => return Ok(Value::String(text.into())),
     };
-    if let Some(what) = gave_up {
-        return Err(Open::GaveUp(what));
+    if text.len() > most_digits {
+        return Err(Open::GaveUp(too_long));
     }
+
     let digits: Vec<u8> =
         text.iter().filter(|&&digit| digit != u32::from(b'.')).map(|&digit| digit as u8).collect();
-    let radix = match kind {
-        LiteralKind::Binary => 2,
-        LiteralKind::Hexadecimal => 16,
-        _ => 10,
-    };
     let number =
         BigUint::parse_bytes(&digits, radix).ok_or(Open::GaveUp("a literal without digits"))?;
     Ok(match kind {

@@ -145,13 +145,9 @@ impl Evaluator<'_> {
         }
         let ends =
             [least, greatest].into_iter().flatten().map(Value::Int).filter(|_| sort == Sort::INT);
-        let tried = ends.chain(self.candidates(question, sort)).collect();
-        (tried, false)
-    }
-
-    fn candidates(&mut self, question: &mut Question<'_>, sort: Sort) -> Vec<Value> {
         let find = || self.occurring_values(&[question.body], question.binders, sort);
-        question.candidates.entry(sort).or_insert_with(find).clone()
+        let candidates = question.candidates.entry(sort).or_insert_with(find).clone();
+        (ends.chain(candidates).collect(), false)
     }
 
     /// Values of a sort that occur in these terms or in the interpretation, and their neighbours.
@@ -182,14 +178,8 @@ impl Evaluator<'_> {
             }
             stack.extend_from_slice(terms.arguments(term));
         }
-        let values = self.interpretation.values();
-        found.extend(
-            values
-                .into_iter()
-                .map(|(_, value)| value)
-                .filter(|value| value.sort() == sort)
-                .cloned(),
-        );
+        let values = self.interpretation.values().into_iter().map(|(_, value)| value);
+        found.extend(values.filter(|value| value.sort() == sort).cloned());
         // An element of an uninterpreted sort is none of its own accord.
         found.extend(Value::default_of(sort).filter(|value| !matches!(value, Value::Abstract(..))));
         let mut candidates: Vec<Value> = found.into_iter().take(MOST_CANDIDATES).collect();

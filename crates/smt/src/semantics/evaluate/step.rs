@@ -10,6 +10,7 @@ use super::literal::literal;
 use super::symbols::Defined;
 use super::verbatim::qualified_name;
 use super::{Arena, Context, Evaluator, Open, Outcome, Scopes};
+use crate::smtlib::script::Definition;
 use crate::smtlib::signature::{Associativity, Op};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
@@ -97,60 +98,45 @@ impl Evaluator<'_> {
         if let Err(why) = self.work.take_steps(1 + arguments.len() as u64 / LOOKUPS_PER_STEP) {
             return self.outcomes.push(Err(why));
         }
-        match head {
+        let unsupported = |name: &str| Err(Open::Unsupported(Symbol::new(name)));
+        let outcome = match head {
             Head::Literal(kind) => {
                 let text = terms.text(term);
                 let is_decimal = matches!(kind, LiteralKind::Numeral | LiteralKind::Decimal);
                 let paid =
                     self.work.pay_for_decimal(if is_decimal { text.len() as u64 } else { 0 });
-                let outcome = paid.and_then(|()| literal(kind, text, terms.sort(term)));
-                self.found(term, place, outcome);
+                paid.and_then(|()| literal(kind, text, terms.sort(term)))
             }
-            Head::Constant(name) => self.symbol(name, term, place),
+            Head::Constant(name) => return self.symbol(name, term, place),
             Head::Operator(op) => match rule(op) {
-                Rule::Connective(connective) => self.begin_connective(connective, term, place),
+                Rule::Connective(it) => return self.begin_connective(it, term, place),
                 Rule::Equal if arguments.iter().all(|&each| each == arguments[0]) => {
-                    self.found(term, place, Ok(Value::Bool(true)));
+                    Ok(Value::Bool(true))
                 }
-                Rule::Distinct if has_twins(arguments) => {
-                    self.found(term, place, Ok(Value::Bool(false)));
-                }
-                Rule::Unsupported => {
-                    self.found(term, place, Err(Open::Unsupported(Symbol::new(op.name()))));
-                }
-                _ => self.arguments_first(term, Task::Finish { term, place }),
+                Rule::Distinct if has_twins(arguments) => Ok(Value::Bool(false)),
+                Rule::Unsupported => unsupported(op.name()),
+                _ => return self.visit_first(arguments, Task::Finish { term, place }),
             },
             Head::Function(_) | Head::Verbatim(_) => {
-                self.arguments_first(term, Task::Finish { term, place });
+                return self.visit_first(arguments, Task::Finish { term, place });
             }
             Head::Let => {
-                self.tasks.push(Task::Bind { term, place });
-                self.tasks.extend(arguments.iter().rev().skip(1).map(|&value| Task::Visit(value)));
+                let values = &arguments[..arguments.len().saturating_sub(1)];
+                return self.visit_first(values, Task::Bind { term, place });
             }
-            Head::Forall | Head::Exists => {
-                let outcome = self.quantifier(term);
-                self.found(term, place, outcome);
-            }
-            Head::Annotation(_) => {
-                self.tasks.push(Task::Keep { term, place });
-                self.tasks.extend(arguments.first().map(|&inner| Task::Visit(inner)));
-            }
-            Head::Match => self.found(term, place, Err(Open::Unsupported(Symbol::new("match")))),
-            Head::Binder(name) => self.found(term, place, Err(Open::Unsupported(name))),
-            Head::Application => self.found(
-                term,
-                place,
-                Err(Open::Unsupported(Symbol::new("a term that is applied"))),
-            ),
-            Head::Bound(_) => {}
-        }
+            Head::Annotation(_) => return self.visit_first(arguments, Task::Keep { term, place }),
+            Head::Forall | Head::Exists => self.quantifier(term),
+            Head::Match => unsupported("match"),
+            Head::Binder(name) => Err(Open::Unsupported(name)),
+            Head::Application => unsupported("a term that is applied"),
+            Head::Bound(_) => return,
+        };
+        self.found(term, place, outcome);
     }
 
-    fn arguments_first(&mut self, term: TermId, task: Task) {
-        self.tasks.push(task);
-        self.tasks.extend(
-            self.terms().arguments(term).iter().rev().map(|&argument| Task::Visit(argument)),
-        );
+    fn visit_first(&mut self, terms: &[TermId], then: Task) {
+        self.tasks.push(then);
+        self.tasks.extend(terms.iter().rev().copied().map(Task::Visit));
     }
 
     fn begin_connective(&mut self, connective: Connective, term: TermId, place: Option<u32>) {
@@ -198,15 +184,13 @@ impl Evaluator<'_> {
                 self.found(term, place, outcome);
             }
             Head::Function(name) => {
-                let sorts: Vec<Sort> =
-                    arguments.iter().map(|&argument| terms.sort(argument)).collect();
-                self.call(name, &sorts, outcomes, term, place);
+                self.call(name, &terms.list_sorts(arguments), outcomes, term, place);
             }
             Head::Verbatim(text) => {
                 if let Some(name) = qualified_name(text)
                     && self.symbols.is_overloaded(name)
                 {
-                    let sorts: Vec<Sort> = arguments.iter().map(|&it| terms.sort(it)).collect();
+                    let sorts = terms.list_sorts(arguments);
                     // Definitions are not told apart by their results.
                     if matches!(self.symbols.defined(name, &sorts), Defined::Not) {
                         return self.call(name, &sorts, outcomes, term, place);
@@ -324,15 +308,8 @@ impl Evaluator<'_> {
             Defined::Once(it) if it.sort != expected && self.symbols.is_declared(name) => {
                 return self.found(term, place, Err(Open::Unsupported(name)));
             }
-            Defined::Once(definition) => {
-                return self.enter(
-                    Arena::Script,
-                    &definition.parameters,
-                    definition.body,
-                    outcomes,
-                    term,
-                    place,
-                );
+            Defined::Once(Definition { parameters, body, .. }) => {
+                return self.enter(Arena::Script, parameters, *body, outcomes, term, place);
             }
             Defined::Ambiguously => return self.found(term, place, Err(Open::Unsupported(name))),
             Defined::Not => {}

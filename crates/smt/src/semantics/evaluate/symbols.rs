@@ -46,12 +46,8 @@ impl<'a> Symbols<'a> {
         for term in script.terms.ids() {
             let Head::Annotation(attributes) = script.terms.head(term) else { continue };
             let Some(name) = name_in(attributes.as_str()) else { continue };
-            let value = script
-                .terms
-                .arguments(term)
-                .first()
-                .copied()
-                .filter(|&value| script.terms.is_closed(value));
+            let inner = script.terms.arguments(term).first().copied();
+            let value = inner.filter(|&value| script.terms.is_closed(value));
             let known = symbols.named.entry(name).or_insert(value);
             if *known != value {
                 *known = None;

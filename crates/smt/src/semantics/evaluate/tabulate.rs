@@ -4,12 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use num_bigint::{BigInt, BigUint};
-use num_rational::BigRational;
+use num_bigint::BigInt;
 use rustc_hash::FxHashSet;
 
 use super::super::interpretation::Function;
-use super::super::value::{Array, BitVector, Value, all_values, mentions_languages};
+use super::super::value::{Array, Value, all_values, mentions_languages};
 use super::quantifier::lambda_parameters;
 use super::verbatim::array_function;
 use super::{DEEPEST_NESTING, Evaluator, Open, Outcome};
@@ -115,16 +114,13 @@ impl Evaluator<'_> {
                     found.insert(self.run(other)?);
                 }
                 (Head::Function(callee), _) => {
-                    let places = arguments
-                        .iter()
-                        .enumerate()
-                        .filter(|&(_, &argument)| is_variable(argument));
-                    for (place, _) in places {
-                        found.append(&mut self.compared_inside(callee, place)?);
+                    for (place, &argument) in arguments.iter().enumerate() {
+                        if is_variable(argument) {
+                            found.append(&mut self.compared_inside(callee, place)?);
+                        } else {
+                            stack.push(argument);
+                        }
                     }
-                    stack.extend(
-                        arguments.iter().copied().filter(|&argument| !is_variable(argument)),
-                    );
                 }
                 _ => return unsupported,
             }
@@ -156,18 +152,13 @@ fn other_value(sort: Sort, values: &BTreeSet<Value>) -> Option<Value> {
     match (sort, values.last()) {
         (_, None) => Value::default_of(sort),
         (_, Some(Value::Int(greatest))) => Some(Value::Int(greatest + 1)),
-        (_, Some(Value::Real(greatest))) => {
-            Some(Value::Real(greatest + BigRational::from_integer(BigInt::from(1))))
-        }
+        (_, Some(Value::Real(greatest))) => Some(Value::Real(greatest + BigInt::from(1))),
         (_, Some(Value::String(_))) => {
-            let longest = values
-                .iter()
-                .map(|value| if let Value::String(text) = value { text.len() } else { 0 })
-                .max()?;
-            Some(Value::String(vec![u32::from('a'); longest + 1].into()))
+            let length = |it: &Value| if let Value::String(text) = it { text.len() } else { 0 };
+            Some(Value::string(&"a".repeat(values.iter().map(length).max()? + 1)))
         }
         (_, Some(Value::BitVector(bits))) => (0..=values.len() as u64)
-            .map(|number| Value::BitVector(BitVector::new(bits.width(), BigUint::from(number))))
+            .map(|number| Value::bits(bits.width(), number))
             .find(|candidate| !values.contains(candidate)),
         (_, Some(Value::Abstract(..))) => Some(Value::Abstract(sort, Symbol::new("any other"))),
         _ => None,

@@ -83,33 +83,30 @@ fn define(found: &mut Interpretation, definition: Definition, symbols: &Symbols<
 /// Turns constants that are given as terms into values, where these terms have values. A value of
 /// another sort than the script declares says nothing.
 fn evaluate_constants(found: &mut Interpretation, script: &Script) {
-    let constants: Vec<(Symbol, TermId)> = found
-        .functions()
-        .into_iter()
-        .filter_map(|(name, function)| match function {
-            Function::Body { parameters, body } if parameters.is_empty() => Some((name, *body)),
-            _ => None,
-        })
-        .collect();
     let declared: FxHashMap<Symbol, Sort> = script
         .declarations()
         .filter(|each| each.parameters.is_empty())
         .map(|each| (each.name, each.sort))
         .collect();
-    // Boolector's arrays: functions of the index.
-    let arrays: Vec<Symbol> = found
-        .functions()
-        .into_iter()
-        .filter(|(name, function)| {
-            declared.contains_key(name)
-                && matches!(function, Function::Body { parameters, .. } if parameters.len() == 1)
-        })
-        .map(|(name, _)| name)
-        .collect();
+    let functions = found.functions();
     let mut evaluator = Evaluator::new(script, found);
-    let mut values: Vec<_> =
-        constants.into_iter().map(|(name, body)| (name, evaluator.model_value(body))).collect();
-    values.extend(arrays.into_iter().map(|name| (name, evaluator.model_array(name))));
+    let mut values = Vec::new();
+    for &(name, function) in &functions {
+        if let Function::Body { parameters, body } = function
+            && parameters.is_empty()
+        {
+            values.push((name, evaluator.model_value(*body)));
+        }
+    }
+    // Boolector's arrays: functions of the index.
+    for &(name, function) in &functions {
+        let is_unary =
+            matches!(function, Function::Body { parameters, .. } if parameters.len() == 1);
+        if is_unary && declared.contains_key(&name) {
+            values.push((name, evaluator.model_array(name)));
+        }
+    }
+
     for (name, value) in values {
         let Ok(value) = value else { continue };
         let sort = declared.get(&name).copied();
@@ -137,14 +134,10 @@ fn set_values(found: &mut Interpretation, pairs: &[[TermId; 2]], script: &Script
         match terms.head(term) {
             Head::Constant(name) => said.push((name, Vec::new(), value)),
             Head::Function(name) => {
-                let arguments: Result<Vec<Value>, _> = terms
-                    .arguments(term)
-                    .iter()
-                    .map(|&argument| evaluator.model_value(argument))
-                    .collect();
-                said.extend(
-                    arguments.into_iter().map(|arguments| (name, arguments, value.clone())),
-                );
+                let arguments = terms.arguments(term).iter().map(|&it| evaluator.model_value(it));
+                if let Ok(arguments) = arguments.collect() {
+                    said.push((name, arguments, value));
+                }
             }
             _ => {}
         }

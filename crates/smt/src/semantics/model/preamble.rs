@@ -4,7 +4,7 @@
 use rustc_hash::FxHashSet;
 
 use crate::smtlib::printer::spell_symbol;
-use crate::smtlib::script::{Command, Definition, Script};
+use crate::smtlib::script::{Command, Script};
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
 
@@ -36,18 +36,14 @@ pub(super) fn preamble(
 ) -> (String, usize) {
     let mut commands: Vec<String> = Vec::new();
     for command in &script.commands {
-        match command {
-            Command::Other(text) => {
-                let declares = ["(declare-sort", "(define-sort", "(declare-datatype"];
-                if declares.iter().any(|start| text.as_str().starts_with(start)) {
-                    commands.push(text.to_string());
-                }
-            }
-            Command::Declare(it) => commands.push(declaration(it.name, &it.parameters, it.sort)),
-            _ => {
-                let defined = command.definitions().iter();
-                commands.extend(defined.map(|it| declaration(it.name, &sorts(it), it.sort)));
-            }
+        let declares = ["(declare-sort", "(define-sort", "(declare-datatype"];
+        if let Command::Other(text) = command
+            && declares.iter().any(|start| text.as_str().starts_with(start))
+        {
+            commands.push(text.to_string());
+        }
+        for (name, parameters, sort) in command.signatures() {
+            commands.push(declaration(name, &parameters, sort));
         }
     }
     commands.extend(elements.iter().map(|&(name, sort)| declaration(name, &[], sort)));
@@ -59,10 +55,6 @@ pub(super) fn preamble(
 fn declaration(name: Symbol, parameters: &[Sort], sort: Sort) -> String {
     let parameters: Vec<String> = parameters.iter().map(ToString::to_string).collect();
     format!("(declare-fun {} ({}) {sort})", spell_symbol(name.as_str()), parameters.join(" "))
-}
-
-fn sorts(definition: &Definition) -> Vec<Sort> {
-    definition.parameters.iter().map(|&(_, sort)| sort).collect()
 }
 
 #[cfg(test)]

@@ -38,12 +38,8 @@ pub fn write(interpretation: &Interpretation, declarations: &[Declaration]) -> S
                 // It is said at these points; elsewhere nothing depends on it.
                 if let Some((arguments, value)) = entries.iter().next() {
                     let sorts: Vec<Sort> = arguments.iter().map(Value::sort).collect();
-                    model.table(
-                        operation.name(),
-                        &sorts,
-                        entries,
-                        default.as_ref().unwrap_or(value),
-                    );
+                    let default = default.as_ref().unwrap_or(value);
+                    model.table(operation.name(), &sorts, entries, default);
                 }
             }
             None => {}
@@ -119,13 +115,7 @@ impl Writer<'_> {
         match (value, self.interpretation.function(*name)) {
             // An element of a sort stands for itself.
             (Some(Value::Abstract(_, element)), _) if element == name => {}
-            (Some(value), _) => {
-                let _ = writeln!(
-                    self.text,
-                    "  (define-fun {} () {sort} {value})",
-                    spell_symbol(name.as_str())
-                );
-            }
+            (Some(value), _) => self.define(name.as_str(), &[], *sort, &value.to_string()),
             (None, Some(Function::Body { parameters, body })) => {
                 self.defined(name.as_str(), parameters, *body);
             }
@@ -147,8 +137,7 @@ impl Writer<'_> {
             .iter()
             .map(|(name, sort)| format!("({} {sort})", spell_symbol(name.as_str())))
             .collect();
-        let (name, sort) = (spell_symbol(name), terms.sort(body));
-        let _ = writeln!(self.text, "  (define-fun {name} ({}) {sort} {printed})", list.join(" "));
+        self.define(name, &list, terms.sort(body), &printed);
     }
 
     fn table(
@@ -171,7 +160,11 @@ impl Writer<'_> {
                 if same.len() == 1 { same.concat() } else { format!("(and {})", same.join(" ")) };
             format!("(ite {same} {value} {rest})")
         });
-        let (name, sort) = (spell_symbol(name), default.sort());
+        self.define(name, &list, default.sort(), &body);
+    }
+
+    fn define(&mut self, name: &str, list: &[String], sort: Sort, body: &str) {
+        let name = spell_symbol(name);
         let _ = writeln!(self.text, "  (define-fun {name} ({}) {sort} {body})", list.join(" "));
     }
 }

@@ -47,7 +47,11 @@ impl Regexes {
                 continue;
             }
             let before = pending.len();
-            self.push_missing(top, character, &mut pending);
+            self.visit_leading(top, |operand| {
+                if self.known_derivative(operand, character).is_none() {
+                    pending.push(operand);
+                }
+            });
             if pending.len() == before {
                 let parts = if let Node::Union(list) | Node::Intersection(list) = self.node(top) {
                     list.range().len()
@@ -78,37 +82,11 @@ impl Regexes {
         }
     }
 
-    /// [`known_derivative`](Self::known_derivative), where [`push_missing`](Self::push_missing) has
-    /// seen to it.
+    /// [`known_derivative`](Self::known_derivative) of an operand that was done before.
     fn known(&self, regex: Regex, character: u32) -> Regex {
         let known = self.known_derivative(regex, character);
         debug_assert!(known.is_some(), "operands come before what they are operands of");
         known.unwrap_or(Regex::NONE)
-    }
-
-    /// Pushes the operands whose derivatives the derivative of `regex` is made from and that are
-    /// not known.
-    fn push_missing(&self, regex: Regex, character: u32, pending: &mut Vec<Regex>) {
-        let mut need = |operand| {
-            if self.known_derivative(operand, character).is_none() {
-                pending.push(operand);
-            }
-        };
-        match self.node(regex) {
-            Node::None | Node::Epsilon | Node::Class(_) => {}
-            Node::Concat(head, rest) => {
-                need(head);
-                if self.is_nullable(head) {
-                    need(rest);
-                }
-            }
-            Node::Union(list) | Node::Intersection(list) => {
-                self.list(list).iter().copied().for_each(need);
-            }
-            Node::Complement(inner) | Node::Star(inner) | Node::Loop { body: inner, .. } => {
-                need(inner);
-            }
-        }
     }
 
     /// The derivative of an expression, from those of its operands.
@@ -124,15 +102,12 @@ impl Regexes {
                 let second = self.known(rest, character);
                 self.union(&[first, second])
             }
-            Node::Union(list) => {
+            node @ (Node::Union(list) | Node::Intersection(list)) => {
                 let operands: Vec<Regex> =
-                    list.range().map(|at| self.known(self.operands[at], character)).collect();
-                self.union(&operands)
-            }
-            Node::Intersection(list) => {
-                let operands: Vec<Regex> =
-                    list.range().map(|at| self.known(self.operands[at], character)).collect();
-                self.intersection(&operands)
+                    self.list(list).iter().map(|&it| self.known(it, character)).collect();
+                let combine =
+                    if let Node::Union(_) = node { Self::union } else { Self::intersection };
+                combine(self, &operands)
             }
             Node::Complement(inner) => {
                 let inner = self.known(inner, character);

@@ -46,8 +46,7 @@ pub enum Form {
 }
 
 /// A regular language, as an expression that describes it. Equal expressions are equal; different
-/// ones may still be one language, which `Languages::equivalent`
-/// decides.
+/// ones may still be one language, which `Regexes::equivalent` decides.
 #[derive(Clone)]
 pub struct Language(Arc<Node>);
 
@@ -92,26 +91,15 @@ impl Language {
     ) -> T {
         let mut pending = vec![self];
         while let Some(&top) = pending.last() {
-            let before = pending.len();
-            if !known.contains_key(&top.digest()) {
-                pending.extend(
-                    top.operands()
-                        .iter()
-                        .rev()
-                        .filter(|operand| !known.contains_key(&operand.digest())),
-                );
-            }
-            if pending.len() == before {
+            let is_known = |language: &Language| known.contains_key(&language.digest());
+            if is_known(top) {
                 pending.pop();
-                if !known.contains_key(&top.digest()) {
-                    let operands: Vec<T> = top
-                        .operands()
-                        .iter()
-                        .filter_map(|operand| known.get(&operand.digest()))
-                        .cloned()
-                        .collect();
-                    known.insert(top.digest(), make(top.form(), &operands));
-                }
+            } else if top.operands().iter().all(is_known) {
+                let operands: Vec<T> =
+                    top.operands().iter().map(|it| known[&it.digest()].clone()).collect();
+                known.insert(top.digest(), make(top.form(), &operands));
+            } else {
+                pending.extend(top.operands().iter().rev());
             }
         }
         known[&self.digest()].clone()
@@ -190,13 +178,8 @@ impl Ord for Language {
 
 impl fmt::Debug for Language {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "Language({:?} of {} operands, {:032x})",
-            self.form(),
-            self.operands().len(),
-            self.digest()
-        )
+        let Node { form, operands, digest } = &*self.0;
+        write!(f, "Language({form:?} of {} operands, {digest:032x})", operands.len())
     }
 }
 

@@ -57,24 +57,10 @@ impl Regexes {
                 continue;
             }
             budget.read()?;
-            match self.node(regex) {
-                Node::None | Node::Epsilon => {}
-                Node::Class(number) => {
-                    boundaries.extend(self.classes[number as usize].boundaries());
-                }
-                Node::Concat(head, rest) => {
-                    pending.push(head);
-                    if self.is_nullable(head) {
-                        pending.push(rest);
-                    }
-                }
-                Node::Union(list) | Node::Intersection(list) => {
-                    pending.extend_from_slice(self.list(list));
-                }
-                Node::Complement(inner) | Node::Star(inner) | Node::Loop { body: inner, .. } => {
-                    pending.push(inner);
-                }
+            if let Node::Class(number) = self.node(regex) {
+                boundaries.extend(self.classes[number as usize].boundaries());
             }
+            self.visit_leading(regex, |operand| pending.push(operand));
         }
         boundaries.sort_unstable();
         boundaries.dedup();

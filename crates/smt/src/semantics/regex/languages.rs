@@ -1,81 +1,14 @@
-//! Questions about languages. The handles of its pool stay inside [`Languages`].
+//! Brings the languages that values hold into a pool.
 
-use num_bigint::BigInt;
-use rustc_hash::FxHashMap;
+use super::{Form, Language, Regex, Regexes};
 
-use super::{Budget, Form, GaveUp, Language, Regex, Regexes, ReplaceError};
-
-/// Answers questions about languages, and remembers what it has found out about their parts.
-#[derive(Debug, Default)]
-pub struct Languages {
-    pool: Regexes,
-    /// The handles of expressions, by their digests.
-    known: FxHashMap<u128, Regex>,
-}
-
-impl Languages {
-    fn handle(&mut self, language: &Language) -> Regex {
-        let Languages { pool, known } = self;
-        language.fold(known, |form, operands: &[Regex]| made(pool, form, operands))
-    }
-
-    /// `str.in_re`: whether the word is in the language.
-    pub fn matches(
-        &mut self,
-        word: &[u32],
-        language: &Language,
-        budget: &mut Budget,
-    ) -> Result<bool, GaveUp> {
-        let regex = self.handle(language);
-        self.pool.matches(word, regex, budget)
-    }
-
-    /// `=` on the sort `RegLan`: whether two languages have the same words.
-    pub(crate) fn equivalent(
-        &mut self,
-        left: &Language,
-        right: &Language,
-        budget: &mut Budget,
-    ) -> Result<bool, GaveUp> {
-        let (left, right) = (self.handle(left), self.handle(right));
-        self.pool.equivalent(left, right, budget)
-    }
-
-    /// `str.replace_re`: `text` with the first match of the language replaced.
-    pub fn replace(
-        &mut self,
-        text: &[u32],
-        language: &Language,
-        by: &[u32],
-        budget: &mut Budget,
-    ) -> Result<Vec<u32>, ReplaceError> {
-        let regex = self.handle(language);
-        self.pool.replace(text, regex, by, budget)
-    }
-
-    /// `str.replace_re_all`: `text` with all matches that are not empty replaced, from left to
-    /// right.
-    pub fn replace_all(
-        &mut self,
-        text: &[u32],
-        language: &Language,
-        by: &[u32],
-        budget: &mut Budget,
-    ) -> Result<Vec<u32>, ReplaceError> {
-        let regex = self.handle(language);
-        self.pool.replace_all(text, regex, by, budget)
-    }
-
-    /// `str.indexof_re`: where the first match from `start` on begins, or −1.
-    pub(crate) fn index_of(
-        &mut self,
-        text: &[u32],
-        language: &Language,
-        start: &BigInt,
-        budget: &mut Budget,
-    ) -> Result<BigInt, GaveUp> {
-        let regex = self.handle(language);
-        self.pool.index_of(text, regex, start, budget)
+impl Regexes {
+    /// The handle of a language. Those of its parts are remembered.
+    pub fn handle(&mut self, language: &Language) -> Regex {
+        let mut known = std::mem::take(&mut self.handles);
+        let regex = language.fold(&mut known, |form, operands| made(self, form, operands));
+        self.handles = known;
+        regex
     }
 }
 
@@ -106,7 +39,13 @@ pub(super) fn made(pool: &mut Regexes, form: &Form, operands: &[Regex]) -> Regex
 
 #[cfg(test)]
 mod tests {
+    use super::super::{Budget, GaveUp};
     use super::*;
+
+    fn matches(pool: &mut Regexes, word: &[u32], language: &Language) -> Result<bool, GaveUp> {
+        let regex = pool.handle(language);
+        pool.matches(word, regex, &mut Budget::default())
+    }
 
     fn letters(count: u32) -> Vec<Language> {
         (0..count)
@@ -118,27 +57,27 @@ mod tests {
     fn a_language_means_the_same_to_whoever_is_asked() {
         let letters = letters(26);
         // Asked in other orders, the two give other handles to the same letters.
-        let (mut one, mut other) = (Languages::default(), Languages::default());
+        let (mut one, mut other) = (Regexes::new(), Regexes::new());
         for letter in &letters {
-            assert_eq!(one.matches(&[], letter, &mut Budget::default()), Ok(false));
+            assert_eq!(matches(&mut one, &[], letter), Ok(false));
         }
         for (place, letter) in letters.iter().enumerate().rev() {
             let word = [97 + place as u32];
-            assert_eq!(other.matches(&word, letter, &mut Budget::default()), Ok(true));
-            assert_eq!(one.matches(&word, letter, &mut Budget::default()), Ok(true));
-            assert_eq!(one.equivalent(letter, &letters[0], &mut Budget::default()), Ok(place == 0));
+            assert_eq!(matches(&mut other, &word, letter), Ok(true));
+            assert_eq!(matches(&mut one, &word, letter), Ok(true));
+            let [own, first] = [letter, &letters[0]].map(|it| one.handle(it));
+            assert_eq!(one.equivalent(own, first, &mut Budget::default()), Ok(place == 0));
         }
     }
 
     #[test]
     fn a_language_outlives_whoever_was_asked_first() {
         let union = Language::new(Form::Union, letters(26));
-        {
-            let mut first = Languages::default();
-            assert_eq!(first.matches(&[122], &union, &mut Budget::default()), Ok(true));
-        }
-        assert_eq!(Languages::default().matches(&[122], &union, &mut Budget::default()), Ok(true));
-        assert_eq!(Languages::default().matches(&[123], &union, &mut Budget::default()), Ok(false));
+        let mut first = Regexes::new();
+        assert_eq!(matches(&mut first, &[122], &union), Ok(true));
+        drop(first);
+        assert_eq!(matches(&mut Regexes::new(), &[122], &union), Ok(true));
+        assert_eq!(matches(&mut Regexes::new(), &[123], &union), Ok(false));
     }
 
     #[test]
@@ -146,8 +85,8 @@ mod tests {
         let deep = (0..200_000).fold(Language::word("ab"), |inside, _| {
             Language::new(Form::Star, vec![Language::new(Form::Optional, vec![inside])])
         });
-        let mut languages = Languages::default();
-        assert_eq!(languages.matches(&[97, 98, 97, 98], &deep, &mut Budget::default()), Ok(true));
-        assert_eq!(languages.matches(&[97], &deep, &mut Budget::default()), Ok(false));
+        let mut languages = Regexes::new();
+        assert_eq!(matches(&mut languages, &[97, 98, 97, 98], &deep), Ok(true));
+        assert_eq!(matches(&mut languages, &[97], &deep), Ok(false));
     }
 }

@@ -80,11 +80,9 @@ impl Array {
         for index in &domain {
             *frequencies.entry(self.select(index)).or_default() += 1;
         }
-        let most = frequencies.values().copied().max().unwrap_or_default();
-        let chosen = frequencies
-            .into_iter()
-            .find(|&(_, frequency)| frequency == most)
-            .map(|(value, _)| value.clone());
+        // Of equally frequent values this finds the least.
+        let most_frequent = frequencies.into_iter().rev().max_by_key(|&(_, frequency)| frequency);
+        let chosen = most_frequent.map(|(value, _)| value.clone());
         let Some(default) = chosen.filter(|chosen| *chosen != self.default) else { return self };
         let changed = domain.into_iter().map(|index| (index.clone(), self.select(&index).clone()));
         let entries = changed.filter(|(_, value)| *value != default).collect();

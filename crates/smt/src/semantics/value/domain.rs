@@ -20,12 +20,8 @@ pub fn count(sort: Sort) -> Count {
     if sort == Sort::BOOL {
         return Count::Finite(2);
     }
-    let expression = sort.expression();
-    match (expression.name.as_str(), expression.indices.as_slice(), expression.arguments.as_slice())
-    {
-        ("BitVec", &[width], []) => {
-            1_u64.checked_shl(width).filter(|_| width < 64).map_or(Count::Large, Count::Finite)
-        }
+    match sort.split() {
+        ("BitVec", &[width], []) => 1_u64.checked_shl(width).map_or(Count::Large, Count::Finite),
         ("Array", [], &[index, element]) => match (count(index), count(element)) {
             // One function only, whatever the indices are.
             (_, Count::Finite(1)) => Count::Finite(1),
@@ -37,7 +33,7 @@ pub fn count(sort: Sort) -> Count {
             (Count::Unknown, _) | (_, Count::Unknown) => Count::Unknown,
             _ => Count::Large,
         },
-        _ if table().sort_names().contains(&expression.name) => Count::Large,
+        _ if table().sort_names().contains(&sort.expression().name) => Count::Large,
         _ => Count::Unknown,
     }
 }

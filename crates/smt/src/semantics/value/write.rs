@@ -74,11 +74,8 @@ fn integer(terms: &mut Terms, value: &BigInt) -> TermId {
 
 fn real(terms: &mut Terms, value: &BigRational) -> TermId {
     let mut decimal = |value: &BigInt| {
-        terms.literal(
-            LiteralKind::Decimal,
-            Sort::REAL,
-            &digits(&format!("{}.0", value.magnitude())),
-        )
+        let text = format!("{}.0", value.magnitude());
+        terms.literal(LiteralKind::Decimal, Sort::REAL, &digits(&text))
     };
     let numerator = decimal(value.numer());
     let quotient = if value.denom().is_one() {
@@ -130,12 +127,8 @@ fn regex(terms: &mut Terms, form: &Form, operands: &[TermId]) -> TermId {
     };
     // By the name alone where the arguments are of a number that only lenient parsing lets through.
     let sorts = vec![Sort::REGLAN; operands.len()];
-    let op = table()
-        .resolve(name, indices, &sorts)
-        .ok()
-        .map(|(op, _)| op)
-        .or_else(|| table().canonical(name));
-    match op {
+    let resolved = table().resolve(name, indices, &sorts).ok().map(|(op, _)| op);
+    match resolved.or_else(|| table().canonical(name)) {
         Some(op) => terms.apply_indexed(op, indices, operands, Sort::REGLAN),
         None => verbatim(terms, name, Sort::REGLAN, operands),
     }
