@@ -48,15 +48,13 @@ fn text_alphabet(index: usize) -> u32 {
 /// Fills `text` with random characters.
 pub(super) fn characters(rng: &mut FuzzRng, text: &mut Vec<u32>, length: usize) {
     text.clear();
-    let mut rest = length;
-    while rest > 0 {
+    while text.len() < length {
         // One draw serves four characters.
         let mut bits = rng.next_u64();
-        for _ in 0..rest.min(4) {
+        for _ in 0..(length - text.len()).min(4) {
             text.push(character_of(bits & 0xFFFF));
             bits >>= 16;
         }
-        rest = rest.saturating_sub(4);
     }
 }
 

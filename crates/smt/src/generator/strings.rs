@@ -75,23 +75,6 @@ impl StringGenerator {
         StringGenerator { parameters, logic: fragment.logic, tables, declarations, scope }
     }
 
-    /// Drops the declarations of variables that no term uses, for more variables than
-    /// [`Draw::used`] tracks.
-    fn prune(&self, script: &mut Script) {
-        let mut used = vec![false; script.terms.len()];
-        script.terms.mark_used(script.assertions(), &mut used);
-        let names: rustc_hash::FxHashSet<Symbol> = self
-            .declarations
-            .iter()
-            .zip(used)
-            .filter(|(_, used)| *used)
-            .map(|(each, _)| each.name)
-            .collect();
-        script.commands.retain(
-            |command| !matches!(command, Command::Declare(each) if !names.contains(&each.name)),
-        );
-    }
-
     fn draw<'a>(
         &'a self,
         terms: &'a mut Terms,
@@ -130,19 +113,20 @@ impl Generator for StringGenerator {
             let last_chance = roots.len() + 1 == count && draw.variables_used == 0;
             roots.push(if last_chance { draw.assertion_with_variable() } else { draw.root() });
         }
-        let used = draw.used;
-        script.commands.push(Command::SetLogic(self.logic));
+        let noted = draw.used;
+
         // The arena began with the variables, so their ids are their numbers.
-        for (number, declaration) in self.declarations.iter().enumerate() {
-            if number >= TRACKED || used & (1 << number) != 0 {
-                script.commands.push(Command::Declare(declaration.clone()));
-            }
-        }
+        let used: Vec<usize> = if self.declarations.len() <= TRACKED {
+            (0..self.declarations.len()).filter(|number| noted & (1 << number) != 0).collect()
+        } else {
+            script.terms.subterms(roots.iter().copied()).map(|term| term.0 as usize).collect()
+        };
+        let declarations = used.into_iter().filter_map(|number| self.declarations.get(number));
+
+        script.commands.push(Command::SetLogic(self.logic));
+        script.commands.extend(declarations.cloned().map(Command::Declare));
         script.commands.extend(roots.into_iter().map(Command::Assert));
         script.commands.push(Command::CheckSat);
-        if self.declarations.len() > TRACKED {
-            self.prune(script);
-        }
     }
 }
 
@@ -274,11 +258,9 @@ impl Draw<'_> {
                 }
             }
             Restriction::Characters => {
-                arguments[..2].copy_from_slice(&literal::character_range(
-                    &self.generator.parameters.alphabet,
-                    self.terms,
-                    self.rng,
-                ));
+                let alphabet = &self.generator.parameters.alphabet;
+                let bounds = literal::character_range(alphabet, self.terms, self.rng);
+                arguments[..2].copy_from_slice(&bounds);
             }
             Restriction::Product | Restriction::Quotient => {
                 let free = if application.restriction == Restriction::Product {

@@ -150,13 +150,7 @@ fn of_strings(fragment: &Fragment, rng: &mut FuzzRng) -> StringGenerator {
 /// What one configuration keeps of a fragment's operators. Those of other theories all stay:
 /// connectives and sums carry what a solver of strings, or of bit-vectors, is tested on.
 fn kept(fragment: &Fragment, rng: &mut FuzzRng) -> OperatorSet {
-    let mut kept = fragment.operators.clone();
-    for op in fragment.operators.iter() {
-        if is_swarmed(op) && !chance(rng, KEPT) {
-            kept.remove(op);
-        }
-    }
-    kept
+    fragment.operators.iter().filter(|&op| !is_swarmed(op) || chance(rng, KEPT)).collect()
 }
 
 /// Whether a configuration may leave this operator out: it belongs to strings, bit-vectors or

@@ -9,7 +9,8 @@ use super::declarations::{
 use super::seed::{declares, insert_declarations, separate_bound_names};
 use crate::smtlib::parser::NamesInText;
 use crate::smtlib::script::{Command, Declaration, Definition, Script};
-use crate::smtlib::sort::Sort;
+use crate::smtlib::signature::table;
+use crate::smtlib::sort::{Sort, SortExpression};
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, Parts, TermId, Terms};
 use msf_support::random::{FuzzRng, choose_front};
@@ -83,13 +84,8 @@ fn has_built_in_sorts(script: &Script, offered: &FxHashSet<Symbol>, root: TermId
 }
 
 fn is_built_in(sort: Sort) -> bool {
-    let expression = sort.expression();
-    let declared = crate::smtlib::signature::table().sort(
-        expression.name,
-        &expression.indices,
-        &expression.arguments,
-    );
-    declared.is_ok() && expression.arguments.iter().all(|&argument| is_built_in(argument))
+    let SortExpression { name, indices, arguments } = sort.expression();
+    table().sort(*name, indices, arguments).is_ok() && arguments.iter().copied().all(is_built_in)
 }
 
 /// `home` without its assertions `given`, with `guest`'s assertions `taken`.

@@ -66,11 +66,9 @@ fn visit_symbols(head: Head, mut visit: impl FnMut(Symbol)) {
 /// given as values.
 pub fn standing_alone(script: &Script) -> FxHashSet<Symbol> {
     let mut symbols = FxHashSet::default();
-    for index in 0..script.terms.len() as u32 {
-        match script.terms.head(TermId(index)) {
-            Head::Constant(name) => {
-                symbols.insert(name);
-            }
+    for term in script.terms.ids() {
+        match script.terms.head(term) {
+            Head::Constant(name) => _ = symbols.insert(name),
             Head::Verbatim(text) => symbols.extend(words_of(text).map(|(_, word)| word)),
             _ => {}
         }
@@ -269,14 +267,8 @@ pub(super) fn take_name(taken: &mut FxHashSet<Symbol>) -> Symbol {
 
 /// The first name `varN` that `taken` does not refuse.
 pub fn untaken_name(mut taken: impl FnMut(Symbol) -> bool) -> Symbol {
-    let mut number = 0_u32;
-    loop {
-        let name = Symbol::new(&format!("var{number}"));
-        if !taken(name) {
-            return name;
-        }
-        number += 1;
-    }
+    let mut names = (0..u32::MAX).map(|number| Symbol::new(&format!("var{number}")));
+    names.find(|&name| !taken(name)).expect("no script has all names")
 }
 
 /// The names that a new variable of `script` cannot have.

@@ -109,7 +109,7 @@ fn drawn(
     select: impl Fn(&Terms, TermId) -> bool,
     rng: &mut FuzzRng,
 ) -> Option<TermId> {
-    Some(Occurrences::new(script, select, is_free_place).draw(script, is_free_place, rng)?.1)
+    Some(Occurrences::new(script, select, is_free_place).draw(script, rng)?.1)
 }
 
 fn replace_one(
@@ -118,8 +118,7 @@ fn replace_one(
     by: impl Fn(&mut Script, TermId, &mut FuzzRng) -> Option<TermId>,
     rng: &mut FuzzRng,
 ) -> Option<()> {
-    let (position, term) =
-        Occurrences::new(script, select, is_free_place).draw(script, is_free_place, rng)?;
+    let (position, term) = Occurrences::new(script, select, is_free_place).draw(script, rng)?;
     let replacement = by(script, term, rng)?;
     position.replace(script, replacement);
     Some(())

@@ -80,23 +80,12 @@ pub fn opened(script: &Script, openings: &[Opening]) -> Option<Script> {
     Some(script.compacted())
 }
 
-/// Changes the terms of a script's commands, one after the other.
-fn each_term(
-    script: &mut Script,
-    mut change: impl FnMut(&mut Terms, TermId) -> Option<TermId>,
-) -> Option<()> {
-    let Script { commands, terms } = script;
-    for term in commands.iter_mut().flat_map(Command::terms_mut) {
-        *term = change(terms, *term)?;
-    }
-    Some(())
-}
-
 fn expand_lets(script: &mut Script, most: usize) -> Option<()> {
     let allowance = &mut Allowance::of(most);
-    each_term(script, |terms, root| {
-        expanded(terms, root, &FxHashMap::default(), allowance, MOST_NESTING)
-    })
+    for root in script.commands.iter_mut().flat_map(Command::terms_mut) {
+        *root = expanded(&mut script.terms, *root, &FxHashMap::default(), allowance, MOST_NESTING)?;
+    }
+    Some(())
 }
 
 /// `term` with the variables of `scope` replaced and every `let` in it expanded; `None` if that
@@ -154,7 +143,7 @@ fn expanded(
             _ => {
                 let changed: Vec<TermId> =
                     arguments.iter().map(|argument| done[argument]).collect();
-                if changed == arguments { next } else { terms.with_arguments(next, &changed) }
+                terms.with_arguments(next, &changed)
             }
         };
         done.insert(next, result);
@@ -204,10 +193,8 @@ fn may_capture(script: &Script) -> bool {
     let bodies = script.commands.iter().flat_map(Command::definitions).map(|it| it.body);
     let used = declarations::symbols_under(script, bodies);
 
-    let terms = script.terms.subterms(script.commands.iter().flat_map(Command::terms));
-    terms
-        .into_iter()
-        .any(|term| script.terms.parts(term).binders.iter().any(|(name, _)| used.contains(name)))
+    let mut terms = script.terms.subterms(script.commands.iter().flat_map(Command::terms));
+    terms.any(|term| script.terms.parts(term).binders.iter().any(|(name, _)| used.contains(name)))
 }
 
 /// Replaces calls by the bodies of their functions.
@@ -256,11 +243,7 @@ impl Inlining {
             _ => None,
         };
         let Some(Definition { parameters, body, .. }) = called else {
-            return Some(if arguments == old {
-                term
-            } else {
-                terms.with_arguments(term, &arguments)
-            });
+            return Some(terms.with_arguments(term, &arguments));
         };
 
         let scope: FxHashMap<Symbol, TermId> =

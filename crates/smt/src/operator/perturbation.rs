@@ -90,10 +90,7 @@ pub fn names_in(script: &Script) -> impl Iterator<Item = Symbol> {
 /// declarations, so that it differs even if there are only two.
 pub fn shuffled(script: &Script, number: u32) -> Script {
     let mut rng = rng_for(u64::from(number), 0, 0);
-    let mut script = reorder_assertions(script, |all| {
-        let count = all.len();
-        choose_front(&mut rng, all, count);
-    });
+    let mut script = reorder_assertions(script, |all| choose_front(&mut rng, all, usize::MAX));
 
     for declarations in script.commands.split_mut(|it| !matches!(it, Command::Declare(_))) {
         if number == 1 {

@@ -35,7 +35,9 @@ impl Position {
         }
         let mut current = replacement;
         for (&parent, &argument) in spine.iter().zip(&self.path).rev() {
-            current = with_argument(&mut script.terms, parent, argument as usize, current);
+            let mut arguments = script.terms.arguments(parent).to_vec();
+            arguments[argument as usize] = current;
+            current = script.terms.with_arguments(parent, &arguments);
         }
         if let Some(Command::Assert(root)) = script.commands.get_mut(self.command) {
             *root = current;
@@ -51,16 +53,11 @@ fn root(script: &Script, command: usize) -> Option<TermId> {
     }
 }
 
-/// `term` with another term as its argument number `index`.
-fn with_argument(terms: &mut Terms, term: TermId, index: usize, argument: TermId) -> TermId {
-    let mut arguments = terms.arguments(term).to_vec();
-    arguments[index] = argument;
-    terms.with_arguments(term, &arguments)
-}
-
 /// All occurrences of the terms that a predicate selects, in the assertions of a script.
 #[derive(Debug)]
-pub struct Occurrences {
+pub struct Occurrences<Enter> {
+    /// Which argument places count.
+    enter: Enter,
     /// Per term of the arena: does the predicate select it?
     selected: Vec<bool>,
     /// Per term: how many selected occurrences it contains, itself included; saturates.
@@ -68,34 +65,27 @@ pub struct Occurrences {
     total: u64,
 }
 
-impl Occurrences {
+impl<Enter: Fn(&Parts<'_>, usize) -> bool> Occurrences<Enter> {
     /// The occurrences of the terms that `select` accepts, but for those in argument places that
     /// `enter` refuses (with everything below them).
     pub fn new(
         script: &Script,
         mut select: impl FnMut(&Terms, TermId) -> bool,
-        mut enter: impl FnMut(&Parts<'_>, usize) -> bool,
+        enter: Enter,
     ) -> Self {
         let terms = &script.terms;
         let mut selected = Vec::with_capacity(terms.len());
         let mut counts: Vec<u64> = Vec::with_capacity(terms.len());
-        for index in 0..terms.len() as u32 {
-            let parts = terms.parts(TermId(index));
-            let own = select(terms, TermId(index));
-            let below = parts.arguments.iter().enumerate().fold(0_u64, |sum, (place, argument)| {
-                if enter(&parts, place) {
-                    sum.saturating_add(counts[argument.0 as usize])
-                } else {
-                    sum
-                }
-            });
+        for term in terms.ids() {
+            let own = select(terms, term);
+            let inside = entered(terms.parts(term), &enter).map(|(_, it)| counts[it.0 as usize]);
+            let below = inside.fold(0, u64::saturating_add);
             selected.push(own);
             counts.push(below.saturating_add(u64::from(own)));
         }
-        let total = script
-            .assertions()
-            .fold(0_u64, |sum, root| sum.saturating_add(counts[root.0 as usize]));
-        Occurrences { selected, counts, total }
+        let total = script.assertions().map(|root| counts[root.0 as usize]);
+        let total = total.fold(0, u64::saturating_add);
+        Occurrences { enter, selected, counts, total }
     }
 
     /// How many occurrences there are; `u64::MAX` for at least that many.
@@ -103,66 +93,55 @@ impl Occurrences {
         self.total
     }
 
-    /// A uniformly drawn occurrence and its term; `None` if there are none. `enter` must be the one
-    /// of [`Self::new`].
-    pub fn draw(
-        &self,
-        script: &Script,
-        enter: impl FnMut(&Parts<'_>, usize) -> bool,
-        rng: &mut FuzzRng,
-    ) -> Option<(Position, TermId)> {
+    /// A uniformly drawn occurrence and its term; `None` if there are none.
+    pub fn draw(&self, script: &Script, rng: &mut FuzzRng) -> Option<(Position, TermId)> {
         if self.total == 0 {
             return None;
         }
         let number = below(rng, usize::try_from(self.total).unwrap_or(usize::MAX)) as u64;
-        self.nth(script, enter, number)
+        self.nth(script, number)
     }
 
-    /// The occurrence of a number, from 0, and its term; `None` if there are fewer. `enter` must be
-    /// the one of [`Self::new`].
-    pub fn nth(
-        &self,
-        script: &Script,
-        mut enter: impl FnMut(&Parts<'_>, usize) -> bool,
-        number: u64,
-    ) -> Option<(Position, TermId)> {
-        let mut rest = number;
-        let (command, mut term) =
-            script.commands.iter().enumerate().find_map(|(index, command)| {
-                let Command::Assert(root) = command else { return None };
-                let inside = self.counts[root.0 as usize];
-                if rest < inside {
-                    return Some((index, *root));
-                }
-                rest -= inside;
-                None
-            })?;
+    /// The occurrence of a number, from 0, and its term; `None` if there are fewer.
+    pub fn nth(&self, script: &Script, mut number: u64) -> Option<(Position, TermId)> {
+        let roots = (0..script.commands.len()).filter_map(|it| Some((it, root(script, it)?)));
+        let (command, mut term) = self.find_holder(roots, &mut number)?;
         let mut path = Vec::new();
         loop {
             // The term itself comes first, then its arguments from left to right.
             if self.selected[term.0 as usize] {
-                if rest == 0 {
+                if number == 0 {
                     return Some((Position { command, path }, term));
                 }
-                rest -= 1;
+                number -= 1;
             }
-            let parts = script.terms.parts(term);
-            let (place, argument) =
-                parts.arguments.iter().enumerate().find(|&(place, argument)| {
-                    if !enter(&parts, place) {
-                        return false;
-                    }
-                    let inside = self.counts[argument.0 as usize];
-                    let found = rest < inside;
-                    if !found {
-                        rest -= inside;
-                    }
-                    found
-                })?;
+            let arguments = entered(script.terms.parts(term), &self.enter);
+            let (place, argument) = self.find_holder(arguments, &mut number)?;
             path.push(place as u32);
-            term = *argument;
+            term = argument;
         }
     }
+
+    /// The term that holds the occurrence of this number, which becomes its number within the term.
+    fn find_holder(
+        &self,
+        mut terms: impl Iterator<Item = (usize, TermId)>,
+        number: &mut u64,
+    ) -> Option<(usize, TermId)> {
+        terms.find(|(_, term)| {
+            let beyond = number.checked_sub(self.counts[term.0 as usize]);
+            *number = beyond.unwrap_or(*number);
+            beyond.is_none()
+        })
+    }
+}
+
+/// The arguments in the places that `enter` does not refuse, each with its place.
+fn entered(
+    parts: Parts<'_>,
+    enter: impl Fn(&Parts<'_>, usize) -> bool,
+) -> impl Iterator<Item = (usize, TermId)> {
+    parts.arguments.iter().copied().enumerate().filter(move |&(place, _)| enter(&parts, place))
 }
 
 #[cfg(test)]
@@ -203,7 +182,7 @@ mod tests {
         let (huge, leaf) = tree(80);
         let occurrences = Occurrences::new(&huge, |_, term| term == leaf, |_, _| true);
         assert_eq!(occurrences.total(), u64::MAX);
-        assert!(occurrences.draw(&huge, |_, _| true, &mut rng_for(1, 0, 0)).is_some());
+        assert!(occurrences.draw(&huge, &mut rng_for(1, 0, 0)).is_some());
     }
 
     #[test]
@@ -213,8 +192,7 @@ mod tests {
         let mut rng = rng_for(1, 0, 0);
         let mut seen = std::collections::BTreeMap::new();
         for _ in 0..8000 {
-            let (position, term) =
-                occurrences.draw(&script, |_, _| true, &mut rng).expect("there are eight");
+            let (position, term) = occurrences.draw(&script, &mut rng).expect("there are eight");
             assert_eq!(term, leaf);
             *seen.entry(position.path).or_insert(0) += 1;
         }
@@ -240,8 +218,7 @@ mod tests {
         let first_only = |_: &Parts<'_>, place: usize| place == 0;
         let occurrences = Occurrences::new(&script, |_, term| term == leaf, first_only);
         assert_eq!(occurrences.total(), 1);
-        let (position, _) =
-            occurrences.draw(&script, first_only, &mut rng_for(1, 0, 0)).expect("there is one");
+        let (position, _) = occurrences.draw(&script, &mut rng_for(1, 0, 0)).expect("there is one");
         assert_eq!(position.path, vec![0, 0]);
     }
 

@@ -7,7 +7,7 @@ use super::declarations::{
     taken_names, tidy, words_of,
 };
 use crate::smtlib::annotation::name_in;
-use crate::smtlib::parser::NamesInText;
+use crate::smtlib::parser::{NamesInText, is_declaration};
 use crate::smtlib::script::{Command, Definition, Script};
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{Head, Parts, TermId, Terms};
@@ -98,8 +98,7 @@ fn first_question(commands: &[Command]) -> Vec<Command> {
 
 /// Whether a command that is kept as text declares or defines something.
 pub(super) fn declares(command: Symbol) -> bool {
-    let text = command.as_str().trim_start_matches(|c: char| c == '(' || c.is_whitespace());
-    ["declare-", "define-", "synth-"].iter().any(|prefix| text.starts_with(prefix))
+    is_declaration(command.as_str().trim_start_matches(|c: char| c == '(' || c.is_whitespace()))
 }
 
 /// Whether a command that is kept as text is a question (Z3's `check-sat-using`), or forgets what

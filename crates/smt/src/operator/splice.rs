@@ -91,8 +91,7 @@ fn graft(script: &mut Script, received: usize, rng: &mut FuzzRng) -> Option<()> 
     let fits = |terms: &Terms, place| {
         has_own_sort(terms, place) && given.iter().any(|&it| terms.sort(it) == terms.sort(place))
     };
-    let (position, old) =
-        Occurrences::new(script, fits, is_free_place).draw(script, is_free_place, rng)?;
+    let (position, old) = Occurrences::new(script, fits, is_free_place).draw(script, rng)?;
     given.retain(|&it| terms.sort(it) == terms.sort(old));
     position.replace(script, *pick(rng, &given)?);
     tidy(script);

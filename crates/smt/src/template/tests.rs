@@ -1,5 +1,3 @@
-use std::fmt::Write;
-
 use proptest::prelude::*;
 
 use super::rules::Sharing;
@@ -12,10 +10,7 @@ const SMALL: &str = r#"(declare-datatypes ((D 0)) (((c) (d (e Int)))))
     (assert (forall ((y Int)) (=> (= v #x01) (> y x))))(check-sat)"#;
 
 fn each(count: u32, line: impl Fn(u32) -> String) -> String {
-    (0..count).fold(String::new(), |mut all, index| {
-        let _ = write!(all, "{}", line(index));
-        all
-    })
+    (0..count).map(line).collect()
 }
 
 fn chain(size: u32) -> String {

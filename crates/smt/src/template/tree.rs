@@ -57,25 +57,22 @@ impl Template {
     }
 
     /// These s-expressions and all within them, the outer ones first.
-    pub(super) fn descend(&self, mut spans: Vec<Span>) -> Vec<Span> {
+    pub(super) fn descend(&self, spans: Vec<Span>) -> Vec<Span> {
+        self.descend_by(Self::items, spans)
+    }
+
+    /// A term and its subterms.
+    pub(super) fn subterms(&self, term: &Span) -> Vec<Span> {
+        self.descend_by(Self::arguments, vec![term.clone()])
+    }
+
+    fn descend_by(&self, inside: fn(&Self, &Span) -> Vec<Span>, mut spans: Vec<Span>) -> Vec<Span> {
         let mut next = 0;
         while let Some(span) = spans.get(next) {
-            let items = self.items(span);
-            spans.extend(items);
+            spans.extend(inside(self, span));
             next += 1;
         }
         spans
-    }
-
-    pub(super) fn subterms(&self, term: &Span) -> Vec<Span> {
-        let mut terms = vec![term.clone()];
-        let mut next = 0;
-        while let Some(term) = terms.get(next) {
-            let arguments = self.arguments(term);
-            terms.extend(arguments);
-            next += 1;
-        }
-        terms
     }
 
     fn arguments(&self, term: &Span) -> Vec<Span> {

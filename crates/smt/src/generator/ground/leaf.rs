@@ -84,9 +84,7 @@ pub(super) fn value(sort: Sort, rng: &mut FuzzRng) -> Option<Value> {
         Sort::STRING => return Some(Value::String(string(rng).into())),
         _ => {}
     }
-    let expression = sort.expression();
-    match (expression.name.as_str(), expression.indices.as_slice(), expression.arguments.as_slice())
-    {
+    match sort.split() {
         ("BitVec", &[width], []) => {
             (width <= BitVector::WIDEST).then(|| Value::BitVector(bits(width, rng)))
         }

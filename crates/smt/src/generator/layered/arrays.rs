@@ -154,9 +154,5 @@ fn any() -> Wanted {
 
 /// The sorts of indices and elements.
 fn sides(sort: Sort) -> Option<(Sort, Sort)> {
-    let expression = sort.expression();
-    match expression.arguments[..] {
-        [index, element] if expression.name.as_str() == "Array" => Some((index, element)),
-        _ => None,
-    }
+    if let ("Array", _, &[index, element]) = sort.split() { Some((index, element)) } else { None }
 }

@@ -85,15 +85,7 @@ impl BitVectors {
     fn pair(&self, build: &mut Build<'_>) -> Option<(TermId, TermId)> {
         let one = build.draw(any())?;
         let other = build.draw(any())?;
-        self.of_one_width(one, other, build)
-    }
 
-    fn of_one_width(
-        &self,
-        one: TermId,
-        other: TermId,
-        build: &mut Build<'_>,
-    ) -> Option<(TermId, TermId)> {
         let (first, second) = (width(build.terms, one)?, width(build.terms, other)?);
         let target =
             if chance(build.rng, EXTENDED) { first.max(second) } else { first.min(second) };

@@ -72,9 +72,7 @@ impl<'a> Build<'a> {
         indices: &[u32],
         arguments: &[TermId],
     ) -> Option<TermId> {
-        let sorts: Vec<Sort> =
-            arguments.iter().map(|&argument| self.terms.sort(argument)).collect();
-        let sort = op.signature().apply(indices, &sorts)?;
+        let sort = op.signature().apply(indices, &self.terms.list_sorts(arguments))?;
         Some(self.terms.apply_indexed(op, indices, arguments, sort))
     }
 
@@ -98,9 +96,8 @@ impl<'a> Build<'a> {
     /// A fresh symbol, declared: `stem_0`, `stem_1`, and so on. Stems tell signatures apart, so
     /// that scripts that exchange assertions mean the same by the same name.
     pub(super) fn declare(&mut self, stem: &str, parameters: Vec<Sort>, sort: Sort) -> Symbol {
-        let name = (0..).map(|number| Symbol::new(&format!("{stem}_{number}")));
-        let name =
-            name.into_iter().find(|name| !self.declarations.iter().any(|each| each.name == *name));
+        let mut names = (0..).map(|number| Symbol::new(&format!("{stem}_{number}")));
+        let name = names.find(|&name| self.declarations.iter().all(|each| each.name != name));
         let name = name.expect("there are more names than declarations");
         self.declarations.push(Declaration { name, parameters, sort });
         name

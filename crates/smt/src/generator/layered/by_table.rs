@@ -19,6 +19,7 @@ const DIVISIONS: [&str; 3] = ["/", "div", "mod"];
 type Literal = fn(Sort, &mut Build<'_>) -> Option<TermId>;
 
 /// What is to be known of a theory.
+#[derive(Debug)]
 pub(super) struct Domain {
     /// The theories whose operators are used beside those of Core.
     pub(super) theories: &'static [&'static str],
@@ -38,11 +39,10 @@ type Choice = Vec<Instance>;
 /// The part of a logic that has the terms of such a theory.
 #[derive(Debug)]
 pub(super) struct ByTable {
-    sorts: Vec<(Sort, &'static str)>,
+    domain: Domain,
+    /// Its sorts, with and without variables.
     all: Vec<Sort>,
-    declared: bool,
     linear: bool,
-    literal: Literal,
     terms: Vec<Choice>,
     predicates: Vec<Choice>,
 }
@@ -54,9 +54,8 @@ impl ByTable {
         fragment: &Fragment,
         parameters: &Parameters,
     ) -> Box<dyn Part> {
-        let Domain { theories, sorts, without_variables, declared, literal } = domain;
-        let values: Vec<Sort> = sorts.iter().map(|&(sort, _)| sort).collect();
-        let all: Vec<Sort> = values.iter().copied().chain(without_variables).collect();
+        let values: Vec<Sort> = domain.sorts.iter().map(|&(sort, _)| sort).collect();
+        let all: Vec<Sort> = values.iter().chain(&domain.without_variables).copied().collect();
         let is_known = |instance: &Instance| {
             let signature = instance.op.signature();
             let theory = signature.theory.as_str();
@@ -65,7 +64,7 @@ impl ByTable {
             // What every sort has would take languages, which no solver compares.
             let generic =
                 !signature.variables.is_empty() && instance.parameters.contains(&Sort::REGLAN);
-            (theory == "Core" || theories.contains(&theory))
+            (theory == "Core" || domain.theories.contains(&theory))
                 && fragment.operators.contains(instance.op)
                 && !instance.parameters.is_empty()
                 && !divides
@@ -86,15 +85,7 @@ impl ByTable {
             instances.retain(|instance| !instance.parameters.contains(&Sort::BOOL));
             !instances.is_empty()
         });
-        Box::new(ByTable {
-            sorts,
-            all,
-            declared,
-            linear: fragment.linear,
-            literal,
-            terms,
-            predicates,
-        })
+        Box::new(ByTable { domain, all, linear: fragment.linear, terms, predicates })
     }
 
     /// A random operator of these applied to random nodes.
@@ -137,7 +128,7 @@ impl ByTable {
     /// A literal that may be a divisor, or a factor that leaves something.
     fn not_zero(&self, sort: Sort, build: &mut Build<'_>) -> Option<TermId> {
         (0..16).find_map(|_| {
-            let literal = (self.literal)(sort, build)?;
+            let literal = (self.domain.literal)(sort, build)?;
             let zero = |text: &[u32]| text.iter().all(|&digit| [0x30, 0x2E].contains(&digit));
             (!zero(build.terms.text(literal))).then_some(literal)
         })
@@ -154,9 +145,9 @@ impl ByTable {
 
 impl Part for ByTable {
     fn inputs(&self, build: &mut Build<'_>) {
-        for &(sort, stem) in &self.sorts {
+        for &(sort, stem) in &self.domain.sorts {
             // What is made of other sorts, as arrays are, is there once those are declared.
-            if self.declared && sort.expression().arguments.is_empty() {
+            if self.domain.declared && sort.expression().arguments.is_empty() {
                 build.sorts.push(sort);
             }
             for _ in 0..build.parameters.draw_variables(build.rng) {
@@ -169,7 +160,7 @@ impl Part for ByTable {
     fn constants(&self, build: &mut Build<'_>) {
         for &sort in &self.all {
             for _ in 0..build.parameters.draw_constants(build.rng) {
-                if let Some(literal) = (self.literal)(sort, build) {
+                if let Some(literal) = (self.domain.literal)(sort, build) {
                     build.add(literal);
                 }
             }
@@ -177,7 +168,7 @@ impl Part for ByTable {
     }
 
     fn counts(&self, sort: Sort) -> bool {
-        self.sorts.iter().any(|&(own, _)| own == sort)
+        self.domain.sorts.iter().any(|&(own, _)| own == sort)
     }
 
     fn term(&self, build: &mut Build<'_>) -> Option<TermId> {
@@ -192,18 +183,18 @@ impl Part for ByTable {
         if !self.all.contains(&sort) {
             return None;
         }
-        build.draw(Wanted::Sort(sort)).or_else(|| (self.literal)(sort, build))
+        build.draw(Wanted::Sort(sort)).or_else(|| (self.domain.literal)(sort, build))
     }
 
     fn literal(&self, sort: Sort, build: &mut Build<'_>) -> Option<TermId> {
-        if self.all.contains(&sort) { (self.literal)(sort, build) } else { None }
+        if self.all.contains(&sort) { (self.domain.literal)(sort, build) } else { None }
     }
 
     fn must_declare(&self) -> bool {
-        self.declared
+        self.domain.declared
     }
 
     fn some_sort(&self, build: &mut Build<'_>) -> Option<Sort> {
-        pick(build.rng, &self.sorts).map(|&(sort, _)| sort)
+        pick(build.rng, &self.domain.sorts).map(|&(sort, _)| sort)
     }
 }

@@ -74,15 +74,12 @@ fn clauses(build: &mut Build<'_>, left: usize) {
         for place in 0..CLAUSE {
             // The first literals of all clauses go through all predicates.
             let predicate = match place {
-                0 => Some(predicates[number % predicates.len()]),
-                _ => pick(build.rng, &predicates).copied(),
+                0 => predicates[number % predicates.len()],
+                _ => predicates[below(build.rng, predicates.len())],
             };
             let negated = chance(build.rng, 0.5);
-            literals.extend(
-                predicate.and_then(
-                    |each| if negated { build.named("not", &[each]) } else { Some(each) },
-                ),
-            );
+            let literal = if negated { build.named("not", &[predicate]) } else { Some(predicate) };
+            literals.extend(literal);
         }
         clauses.extend(joined(build, "or", &literals));
     }

@@ -89,19 +89,10 @@ impl Part for Functions {
 
 /// A sort in a name: a bit-vector's width, otherwise the first letter.
 fn short(sort: Sort) -> String {
-    let expression = sort.expression();
-    match expression.indices[..] {
-        [width] => width.to_string(),
-        _ => expression
-            .name
-            .as_str()
-            .chars()
-            .take(1)
-            .chain(digits(expression.name.as_str()))
-            .collect(),
+    match sort.split() {
+        (_, [width], _) => width.to_string(),
+        (name, ..) => {
+            name.chars().take(1).chain(name.chars().filter(char::is_ascii_digit)).collect()
+        }
     }
-}
-
-fn digits(name: &str) -> impl Iterator<Item = char> + '_ {
-    name.chars().filter(char::is_ascii_digit)
 }

@@ -100,13 +100,8 @@ impl Nodes {
                 *pick(rng, terms)?
             }
             Wanted::Sort(sort) => {
-                let terms: Vec<TermId> = self
-                    .all
-                    .iter()
-                    .filter(|node| node.sort == sort)
-                    .map(|node| node.term)
-                    .collect();
-                *pick(rng, &terms)?
+                let fitting: Vec<&Node> = self.all.iter().filter(|it| it.sort == sort).collect();
+                pick(rng, &fitting)?.term
             }
         };
         if let Some(at) = self.wanted.iter().position(|(node, _)| node.term == term) {

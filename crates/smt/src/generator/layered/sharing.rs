@@ -26,9 +26,8 @@ pub(super) fn with_names(terms: &mut Terms, root: TermId, most: u64) -> TermId {
     let mut named: FxHashMap<TermId, TermId> = FxHashMap::default();
     let mut values = Vec::new();
     for term in all {
-        let own = terms.arguments(term);
-        let arguments: Vec<TermId> = own.iter().map(|argument| named[argument]).collect();
-        let made = if arguments == own { term } else { terms.with_arguments(term, &arguments) };
+        let arguments: Vec<TermId> = terms.arguments(term).iter().map(|it| named[it]).collect();
+        let made = terms.with_arguments(term, &arguments);
         let is_shared = uses.get(&term).is_some_and(|&uses| uses > 1) && !arguments.is_empty();
         let stands_for = if is_shared {
             let (name, sort) = (Symbol::new(&format!("e{}", values.len())), terms.sort(term));

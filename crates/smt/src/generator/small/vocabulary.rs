@@ -97,11 +97,10 @@ pub(super) fn kinds(fragment: &Fragment) -> Vec<SortLeaves> {
 }
 
 fn literals(sort: Sort, fragment: &Fragment) -> Vec<Literal> {
-    let text = |text: &str| Value::String(text.chars().map(u32::from).collect());
     let values: Vec<Value> = match sort {
         Sort::BOOL => return Vec::new(),
-        Sort::STRING => ["", "a", "0"].map(text).into(),
-        Sort::INT => [0, 1].map(|number| Value::Int(number.into())).into(),
+        Sort::STRING => ["", "a", "0"].map(Value::string).into(),
+        Sort::INT => [0, 1].map(Value::int).into(),
         Sort::REAL => {
             [0, 1].map(|number| Value::Real(num_bigint::BigInt::from(number).into())).into()
         }
@@ -121,7 +120,7 @@ fn literals(sort: Sort, fragment: &Fragment) -> Vec<Literal> {
     let conversion = admitted().find(|instance| instance.parameters == [Sort::STRING]);
     let converted = conversion
         .into_iter()
-        .flat_map(|each| ["a", "0"].map(|word| Literal::Converted(each.op, text(word))));
+        .flat_map(|each| ["a", "0"].map(|word| Literal::Converted(each.op, Value::string(word))));
     constants.chain(converted).collect()
 }
 

@@ -7,6 +7,7 @@
 
 use crate::generator::{Parameters, StringGenerator};
 use crate::smtlib::fragment::Fragment;
+use crate::smtlib::signature::Op;
 use msf_support::random::{FuzzRng, below, between, chance};
 
 /// Operators that a solver reasons about together: word equations, regular expressions,
@@ -27,13 +28,11 @@ const ALPHABETS: [[char; 2]; 3] = [['a', 'b'], ['a', '0'], ['0', '1']];
 
 pub(super) fn configuration(fragment: &Fragment, rng: &mut FuzzRng) -> StringGenerator {
     let topic = TOPICS[below(rng, TOPICS.len())];
-    let mut kept = fragment.operators.clone();
-    for op in fragment.operators.iter() {
+    let is_kept = |op: &Op| {
         let is_in = |names: &str| names.split(' ').any(|name| name == op.name());
-        if !is_in(ALWAYS) && !chance(rng, if is_in(topic) { ON_TOPIC } else { OFF_TOPIC }) {
-            kept.remove(op);
-        }
-    }
+        is_in(ALWAYS) || chance(rng, if is_in(topic) { ON_TOPIC } else { OFF_TOPIC })
+    };
+    let kept = fragment.operators.iter().filter(is_kept).collect();
     let parameters = Parameters {
         variables: between(rng, 1, 2),
         assertions: between(rng, 2, 3),

@@ -30,13 +30,13 @@ pub(in crate::operator) fn exchange(
 ) -> bool {
     let all = Occurrences::new(script, one, &enter);
     for _ in 0..DRAWS {
-        let Some((first, term)) = all.draw(script, &enter, rng) else { break };
+        let Some((first, term)) = all.draw(script, rng) else { break };
         let sort = script.terms.sort(term);
         let is_partner =
             |terms: &Terms, each| each != term && terms.sort(each) == sort && other(terms, each);
         let partners = Occurrences::new(script, is_partner, &enter);
         for _ in 0..DRAWS {
-            let Some((second, partner)) = partners.draw(script, &enter, rng) else { break };
+            let Some((second, partner)) = partners.draw(script, rng) else { break };
             if first.is_disjoint_from(&second) {
                 first.replace(script, partner);
                 second.replace(script, term);

@@ -18,7 +18,7 @@ const ANOTHER: f64 = 0.5;
 pub const FUZZ_LITERALS: Named = Named("fuzz-literals", |script, rng, context| {
     loop {
         let literals = Occurrences::new(script, holds_literal, is_free_place);
-        let (position, term) = literals.draw(script, is_free_place, rng)?;
+        let (position, term) = literals.draw(script, rng)?;
         let changed = fuzz(&mut script.terms, term, context.grammar.largest_numeral(), rng);
         position.replace(script, changed);
         if !chance(rng, ANOTHER) {

@@ -26,7 +26,7 @@ pub const REPLACE_OPERATOR: Named = Named("replace-operator", |script, rng, cont
     };
     let occurrences = Occurrences::new(script, may_be_replaced, |_, _| true);
     for _ in 0..DRAWS {
-        let Some((position, term)) = occurrences.draw(script, |_, _| true, rng) else { break };
+        let Some((position, term)) = occurrences.draw(script, rng) else { break };
         let parts = script.terms.parts(term);
         let alternatives = alternatives(&script.terms, &parts, context.fragment);
         let Some(&op) = pick(rng, &alternatives) else { continue };

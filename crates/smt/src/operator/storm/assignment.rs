@@ -134,8 +134,7 @@ impl<'a> Assignments<'a> {
             Sort::REGLAN | Sort::UNKNOWN => return None,
             _ => {}
         }
-        let expression = sort.expression();
-        match (expression.name.as_str(), &expression.indices[..], &expression.arguments[..]) {
+        match sort.split() {
             ("BitVec", &[width], []) => {
                 (width <= BitVector::WIDEST).then(|| bit_vector(width, known, rng))
             }
@@ -155,7 +154,7 @@ impl<'a> Assignments<'a> {
                 Some(Value::sequence(element, items.collect::<Option<Vec<Value>>>()?))
             }
             (name, [], _)
-                if !self.datatypes && !table().sort_names().contains(&expression.name) =>
+                if !self.datatypes && !table().sort_names().contains(&Symbol::new(name)) =>
             {
                 let number = between(rng, 0, ELEMENTS - 1);
                 Some(Value::Abstract(sort, Symbol::new(&format!("{name}!val!{number}"))))

@@ -55,10 +55,8 @@ impl Multiply {
     fn multiply_loop(self, terms: &mut Terms, term: TermId) -> TermId {
         let product =
             |index: &u32| index.checked_mul(self.factor).filter(|product| *product <= self.most);
-        match (
-            terms.head(term),
-            terms.indices(term).iter().map(product).collect::<Option<Vec<u32>>>(),
-        ) {
+        let indices: Option<Vec<u32>> = terms.indices(term).iter().map(product).collect();
+        match (terms.head(term), indices) {
             (Head::Operator(op), Some(indices)) if !indices.is_empty() => {
                 let (arguments, sort) = (terms.arguments(term).to_vec(), terms.sort(term));
                 terms.apply_indexed(op, &indices, &arguments, sort)

@@ -4,7 +4,7 @@ use super::walk::{change_everywhere, with_bounds};
 use crate::generator::text_characters;
 use crate::operator::mutation::{Named, takes_literals};
 use crate::smtlib::script::Script;
-use crate::smtlib::term::{Head, LiteralKind, TermId};
+use crate::smtlib::term::{Head, LiteralKind};
 use msf_support::random::{FuzzRng, choose_front};
 
 /// The control characters that stand for others: all but NUL, tab and line feed.
@@ -34,21 +34,16 @@ pub const UNPRINTABLE: Named = Named("unprintable", |script, rng, _| {
 /// script.
 fn character_map(script: &Script, rng: &mut FuzzRng) -> Vec<u32> {
     let mut occurs = [false; 256];
-    for index in 0..script.terms.len() as u32 {
-        if script.terms.head(TermId(index)) == Head::Literal(LiteralKind::String) {
-            for &character in script.terms.text(TermId(index)) {
-                if let Some(occurs) = occurs.get_mut(character as usize) {
-                    *occurs = true;
-                }
-            }
-        }
+    let terms = &script.terms;
+    let strings = terms.ids().filter(|&it| terms.head(it) == Head::Literal(LiteralKind::String));
+    for &character in strings.flat_map(|it| terms.text(it)).filter(|&&it| it <= 0xFF) {
+        occurs[character as usize] = true;
     }
     let is_text = |character: u32| text_characters().any(|each| each == character);
     let mut controls = CONTROLS.to_vec();
     let mut beyond: Vec<u32> = (0x7F..=0xFF).collect();
-    let (some, more) = (controls.len(), beyond.len());
-    choose_front(rng, &mut controls, some);
-    choose_front(rng, &mut beyond, more);
+    choose_front(rng, &mut controls, usize::MAX);
+    choose_front(rng, &mut beyond, usize::MAX);
     // What stays in the script must not come to stand for something else.
     let mut targets =
         controls.into_iter().chain(beyond).filter(|&each| is_text(each) || !occurs[each as usize]);

@@ -43,15 +43,11 @@ fn changed(
             Step::Enter(term) if is_whole(terms, term) => results.push(change(terms, term)),
             Step::Enter(term) => {
                 steps.push(Step::Leave(term));
-                steps.extend(
-                    terms.arguments(term).iter().rev().map(|&argument| Step::Enter(argument)),
-                );
+                steps.extend(terms.arguments(term).iter().rev().copied().map(Step::Enter));
             }
             Step::Leave(term) => {
                 let first = results.len() - terms.arguments(term).len();
-                let same = results[first..] == *terms.arguments(term);
-                let rebuilt =
-                    if same { term } else { terms.with_arguments(term, &results[first..]) };
+                let rebuilt = terms.with_arguments(term, &results[first..]);
                 results.truncate(first);
                 results.push(change(terms, rebuilt));
             }

@@ -31,7 +31,7 @@ pub(super) struct Application {
 }
 
 /// All ways to make a term of one sort: for each operator, its instances.
-pub(super) type Ways = Rc<[Vec<Application>]>;
+pub(super) type Ways = Rc<[Vec<Rc<Application>>]>;
 
 /// The operators by the sort that they make, found when they are first asked for.
 #[derive(Clone, Debug)]
@@ -52,37 +52,20 @@ impl<'a> Applications<'a> {
             let is_sorted = sort != Sort::UNKNOWN && !parameters.contains(&Sort::UNKNOWN);
             if is_sorted && !parameters.is_empty() && known.insert((head, parameters.clone(), sort))
             {
-                functions.push((
-                    Application { head, indices: vec![Vec::new()], parameters, further: None },
-                    sort,
-                ));
+                let indices = vec![Vec::new()];
+                functions.push((Application { head, indices, parameters, further: None }, sort));
             }
         };
-        for command in &script.commands {
-            match command {
-                Command::Declare(each) => {
-                    add(Head::Function(each.name), each.parameters.clone(), each.sort);
-                }
-                Command::Define(each) => {
-                    add(
-                        Head::Function(each.name),
-                        each.parameters.iter().map(|it| it.1).collect(),
-                        each.sort,
-                    );
-                }
-                _ => {}
-            }
+        let plain = script.commands.iter().filter(|it| !matches!(it, Command::DefineRecursive(_)));
+        for (name, parameters, sort) in plain.flat_map(Command::signatures) {
+            add(Head::Function(name), parameters, sort);
         }
         for term in script.terms.subterms(script.assertions()) {
             let parts = script.terms.parts(term);
             if matches!(parts.head, Head::Function(_) | Head::Verbatim(_))
                 && takes_any_term(parts.head)
             {
-                add(
-                    parts.head,
-                    parts.arguments.iter().map(|&it| script.terms.sort(it)).collect(),
-                    parts.sort,
-                );
+                add(parts.head, script.terms.list_sorts(parts.arguments), parts.sort);
             }
         }
         Applications { only, functions, of_sort: FxHashMap::default() }
@@ -100,14 +83,14 @@ impl<'a> Applications<'a> {
         if let Some(known) = self.of_sort.get(&sort) {
             return known.clone();
         }
-        let mut ways: Vec<Vec<Application>> = Vec::new();
+        let mut ways: Vec<Vec<Rc<Application>>> = Vec::new();
         let mut add = |application: Application| {
             if !application.parameters.iter().all(|&it| expressions.has(it)) {
                 return;
             }
             match ways.last_mut() {
-                Some(same) if same[0].head == application.head => same.push(application),
-                _ => ways.push(vec![application]),
+                Some(same) if same[0].head == application.head => same.push(application.into()),
+                _ => ways.push(vec![application.into()]),
             }
         };
         let mut sorts: Vec<Sort> = expressions.sorts().iter().copied().take(MOST_SORTS).collect();

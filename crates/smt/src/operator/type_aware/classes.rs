@@ -5,8 +5,9 @@
 //! begins a comment. That the arguments' sorts fit is made sure of anyway.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
-use crate::smtlib::signature::table;
+use crate::smtlib::signature::{TheoryError, table};
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::Head;
 
@@ -17,37 +18,20 @@ pub struct Classes {
 }
 
 /// With how many arguments a rule holds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Arity {
-    least: usize,
-    most: usize,
-}
+type Arity = RangeInclusive<usize>;
 
-const ANY: Arity = Arity { least: 0, most: usize::MAX };
-
-/// What is wrong with a file of rules.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{file}:{line}:{column}: {message}")]
-pub struct ClassesError {
-    pub file: String,
-    /// The line, from 1.
-    pub line: usize,
-    /// The character of the line, from 1.
-    pub column: usize,
-    /// What was found, and what was expected.
-    pub message: String,
-}
+const ANY: Arity = 0..=usize::MAX;
 
 impl Classes {
     /// Reads rules.
     ///
     /// # Errors
     /// The first line that is no rule, or an operator that no theory has.
-    pub fn read(text: &str, file: &str) -> Result<Self, ClassesError> {
+    pub fn read(text: &str, file: &str) -> Result<Self, TheoryError> {
         let mut classes = Classes::default();
         for (index, line) in text.lines().enumerate() {
             let rule = line.split(';').next().unwrap_or_default();
-            classes.add(rule).map_err(|(place, message)| ClassesError {
+            classes.add(rule).map_err(|(place, message)| TheoryError {
                 file: file.to_owned(),
                 line: index + 1,
                 column: line[..place.min(line.len())].chars().count() + 1,
@@ -82,7 +66,7 @@ impl Classes {
         }
         for &from in &names {
             for &to in names.iter().filter(|&&to| to != from) {
-                self.allow(from, to, arity);
+                self.allow(from, to, arity.clone());
             }
         }
         Ok(())
@@ -96,9 +80,7 @@ impl Classes {
     pub(crate) fn allows(&self, from: Head, to: Head, arguments: usize) -> bool {
         let (Some(from), Some(to)) = (spelled(from), spelled(to)) else { return false };
         let rules = self.allowed.get(&from).map_or(&[][..], Vec::as_slice);
-        rules
-            .iter()
-            .any(|&(other, arity)| other == to && (arity.least..=arity.most).contains(&arguments))
+        rules.iter().any(|(other, arity)| *other == to && arity.contains(&arguments))
     }
 }
 
@@ -135,12 +117,9 @@ fn arity(attribute: &str, start: usize) -> Result<Arity, (usize, String)> {
         .filter(|rest| rest.starts_with(char::is_whitespace))
         .ok_or_else(wrong)?;
     let number = number.trim();
-    let (digits, is_open) = match number.strip_suffix('+') {
-        Some(digits) => (digits, true),
-        None => (number, false),
-    };
+    let digits = number.strip_suffix('+').unwrap_or(number);
     let least: usize = digits.parse().map_err(|_| wrong())?;
-    Ok(Arity { least, most: if is_open { usize::MAX } else { least } })
+    Ok(least..=if number.ends_with('+') { usize::MAX } else { least })
 }
 
 #[cfg(test)]

@@ -157,7 +157,7 @@ impl<'a> Chain<'a> {
         let occurrences =
             Occurrences::new(&self.script, |terms, term| is_mutable(terms, term, way), may_enter);
         for _ in 0..occurrences.total().min(MOST_TRIES) {
-            let Some((position, expr)) = occurrences.draw(&self.script, may_enter, rng) else {
+            let Some((position, expr)) = occurrences.draw(&self.script, rng) else {
                 break;
             };
             if let Some(replacement) = self.replacement(way, &position, expr, rng)
@@ -202,13 +202,8 @@ impl<'a> Chain<'a> {
     fn exchanged(&mut self, term: TermId, head: Head, indices: &[u32]) -> Option<TermId> {
         let parts = self.script.terms.parts(term);
         let (arguments, binders) = (parts.arguments.to_vec(), parts.binders.to_vec());
-        self.accepted(Parts {
-            head,
-            sort: parts.sort,
-            arguments: &arguments,
-            words: indices,
-            binders: &binders,
-        })
+        let plain = Parts::plain(head, parts.sort, &arguments);
+        self.accepted(Parts { words: indices, binders: &binders, ..plain })
     }
 
     /// The term with these parts, if the solvers accept it.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashMap;
 
-use super::applications::{Application, Ways};
+use super::applications::Application;
 use super::opfuzz::Alternative;
 use super::reading::ReadBack;
 use super::scope::Scope;
@@ -45,7 +45,7 @@ struct Group {
 #[derive(Debug)]
 enum Change {
     /// An application, with every choice of its indices and arguments.
-    Application { ways: Ways, way: usize, instance: usize, arguments: Vec<Rc<[TermId]>> },
+    Application(Rc<Application>, Vec<Rc<[TermId]>>),
     /// Another head over the same arguments.
     Exchange(Alternative),
     /// An expression of the seed.
@@ -55,11 +55,9 @@ enum Change {
 impl Change {
     fn count(&self) -> u64 {
         match self {
-            Change::Application { ways, way, instance, arguments } => {
-                let indices = ways[*way][*instance].indices.len() as u64;
-                arguments
-                    .iter()
-                    .fold(indices, |product, choices| product.saturating_mul(choices.len() as u64))
+            Change::Application(application, arguments) => {
+                let counts = arguments.iter().map(|choices| choices.len() as u64);
+                counts.fold(application.indices.len() as u64, u64::saturating_mul)
             }
             Change::Exchange(_) | Change::Expression(_) => 1,
         }
@@ -85,7 +83,7 @@ impl<'a> OneStep<'a> {
             let occurrences =
                 Occurrences::new(script, |terms, term| is_mutable(terms, term, way), may_enter);
             let found: Vec<(Position, TermId)> = (0..occurrences.total().min(MOST_POSITIONS))
-                .filter_map(|number| occurrences.nth(script, may_enter, number))
+                .filter_map(|number| occurrences.nth(script, number))
                 .collect();
             let mut groups: Vec<Group> = Vec::new();
             for (position, expr) in found {
@@ -114,23 +112,14 @@ impl<'a> OneStep<'a> {
     fn changes(&mut self, way: Way, position: &Position, expr: TermId) -> Vec<Change> {
         let scope = self.chain.scope(position);
         let sort = self.chain.script.terms.sort(expr);
+        let Chain { alternatives, expressions, script, fragment, .. } = &mut self.chain;
         match way {
             Way::Opfuzz => {
-                let Chain { alternatives, script, fragment, .. } = &mut self.chain;
-                alternatives
-                    .of(&script.terms, expr, fragment)
-                    .iter()
-                    .cloned()
-                    .map(Change::Exchange)
-                    .collect()
+                let alternatives = alternatives.of(&script.terms, expr, fragment);
+                alternatives.iter().cloned().map(Change::Exchange).collect()
             }
             Way::Fuzzchick => {
-                let choices = self.chain.expressions.choices(
-                    sort,
-                    &self.chain.script.terms,
-                    &scope,
-                    Some(expr),
-                );
+                let choices = expressions.choices(sort, &script.terms, &scope, Some(expr));
                 choices.into_iter().map(Change::Expression).collect()
             }
             Way::Typefuzz | Way::Mixed => self.applications(sort, &scope),
@@ -142,22 +131,14 @@ impl<'a> OneStep<'a> {
         let ways = applications.making(sort, expressions, fragment);
         let mut choices: FxHashMap<Sort, Rc<[TermId]>> = FxHashMap::default();
         let mut changes = Vec::new();
-        for (way, instances) in ways.iter().enumerate() {
-            for (instance, application) in instances.iter().enumerate() {
-                let mut of = |&sort: &Sort| {
-                    let all = || expressions.choices(sort, &script.terms, scope, None).into();
-                    choices.entry(sort).or_insert_with(all).clone()
-                };
-                let arguments: Vec<Rc<[TermId]>> =
-                    application.parameters.iter().map(&mut of).collect();
-                if arguments.iter().all(|choices| !choices.is_empty()) {
-                    changes.push(Change::Application {
-                        ways: ways.clone(),
-                        way,
-                        instance,
-                        arguments,
-                    });
-                }
+        for application in ways.iter().flatten() {
+            let mut of = |&sort: &Sort| {
+                let all = || expressions.choices(sort, &script.terms, scope, None).into();
+                choices.entry(sort).or_insert_with(all).clone()
+            };
+            let arguments: Vec<Rc<[TermId]>> = application.parameters.iter().map(&mut of).collect();
+            if arguments.iter().all(|choices| !choices.is_empty()) {
+                changes.push(Change::Application(application.clone(), arguments));
             }
         }
         changes
@@ -172,24 +153,19 @@ impl<'a> OneStep<'a> {
         let group = self.starts.partition_point(|&start| start <= number).checked_sub(1)?;
         let rest = number - self.starts[group];
         let Group { position, expr, change } = &self.groups[group];
-        let (position, expr) = (position.clone(), *expr);
+        let expr = *expr;
         let replacement = match change {
             Change::Expression(term) => Some(*term),
-            Change::Exchange(alternative) => {
-                let Alternative { head, indices, .. } = alternative.clone();
-                self.chain.exchanged(expr, head, &indices)
-            }
-            Change::Application { ways, way, instance, arguments } => {
-                let (ways, arguments) = (ways.clone(), arguments.clone());
-                let application: &Application = &ways[*way][*instance];
-                let (indices, arguments) = chosen(application, &arguments, rest);
+            Change::Exchange(it) => self.chain.exchanged(expr, it.head, &it.indices),
+            Change::Application(application, choices) => {
+                let (indices, arguments) = chosen(application, choices, rest);
                 let sort = self.chain.script.terms.sort(expr);
                 self.chain.applied(application, &indices, &arguments, sort)
             }
         }?;
         let before = (self.chain.seed.clone(), self.chain.logic);
         let mutant =
-            self.chain.put(&position, expr, replacement).then(|| self.chain.script.compacted());
+            self.chain.put(position, expr, replacement).then(|| self.chain.script.compacted());
         (self.chain.seed, self.chain.logic) = before;
         if self.chain.script.terms.len() > MOST_GROWTH * self.seed.terms.len() {
             // The terms of the seed come first, and keep their numbers.

@@ -73,9 +73,7 @@ impl<'a> Alternatives<'a> {
         if !has_alternatives(&parts) {
             return Rc::new([]);
         }
-        let sorts: Vec<Sort> =
-            parts.arguments.iter().map(|&argument| terms.sort(argument)).collect();
-        let key = (parts.head, parts.words.to_vec(), sorts, parts.sort);
+        let key = (parts.head, parts.words.to_vec(), terms.list_sorts(parts.arguments), parts.sort);
         if let Some(known) = self.known.get(&key) {
             return known.clone();
         }
@@ -146,13 +144,10 @@ fn by_signature(
     let mut instances = None;
     for op in fragment.operators.iter().filter(|&op| op != own) {
         let signature = op.signature();
-        let cannot_fit = !may_be(&signature.result, result)
-            || !signature
-                .parameters
-                .iter()
-                .zip(sorts)
-                .all(|(pattern, &sort)| may_be(pattern, sort));
-        if cannot_fit
+        let mut parameters = signature.parameters.iter().zip(sorts);
+        let may_fit = may_be(&signature.result, result)
+            && parameters.all(|(pattern, &sort)| may_be(pattern, sort));
+        if !may_fit
             || !signature.literal_arguments.is_empty()
             || sorts.len() < signature.minimum_arguments
         {
