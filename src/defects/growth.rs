@@ -31,7 +31,7 @@ pub(crate) use timer::{Measured, SolverTimer};
 #[cfg(doc)]
 use msf_smt::template::Template;
 
-type Result<T> = std::result::Result<T, crate::defects::oracle::OracleError>;
+type Result<T, E = crate::defects::oracle::OracleError> = std::result::Result<T, E>;
 
 #[cfg(test)]
 mod tests;

@@ -96,7 +96,7 @@ impl Growing {
         mut self,
         demand: Demand,
         timer: &dyn Timer,
-    ) -> Result<std::result::Result<Growing, String>> {
+    ) -> Result<Result<Growing, String>> {
         let series = match Series::measure(&self.template, demand, timer)? {
             Ok(series) => series,
             Err(why) => return Ok(Err(why)),

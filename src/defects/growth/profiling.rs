@@ -102,7 +102,7 @@ impl Profiling<'_> {
     }
 
     /// The inner error says why counts give no chain up to the `largest` size.
-    fn count(&self, largest: u32, slow: &Stacks) -> Result<std::result::Result<Chain, String>> {
+    fn count(&self, largest: u32, slow: &Stacks) -> Result<Result<Chain, String>> {
         if self.jumps() {
             return Ok(Err("the run after the jump is too long for Valgrind".to_owned()));
         }

@@ -22,7 +22,7 @@ impl Growing {
         demand: Demand,
         timer: &dyn Timer,
         is_over: &dyn Fn() -> bool,
-    ) -> Result<std::result::Result<Growing, String>> {
+    ) -> Result<Result<Growing, String>> {
         let reduced = self.reduce(timer, is_over)?;
         if reduced.series.is_some() {
             return Ok(Ok(reduced));

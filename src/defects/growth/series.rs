@@ -97,7 +97,7 @@ impl Series {
         template: &Template,
         demand: Demand,
         timer: &dyn Timer,
-    ) -> Result<std::result::Result<Series, String>> {
+    ) -> Result<Result<Series, String>> {
         let mut measuring = Measuring { template, demand, timer, points: Vec::new() };
         if !measuring.climb()? {
             let megabytes = MOST_BYTES / 1_000_000;
@@ -122,9 +122,7 @@ impl Series {
             && (target < script + LEAD_OVER_SCRIPT
                 || target < measuring.find_reference_degree(target)? + LEAD_OVER_REFERENCE)
         {
-            return Ok(
-                Err("the target's time grows hardly faster than the reference's".to_owned()),
-            );
+            return Ok(Err("the target's time grows hardly faster than the reference's".into()));
         }
         Ok(Ok(Series { law, points: measuring.points }))
     }
@@ -358,7 +356,7 @@ struct Degrees {
     script: f64,
 }
 
-fn judge(points: &[Point]) -> std::result::Result<Shape, String> {
+fn judge(points: &[Point]) -> Result<Shape, String> {
     let disagrees = |it: &&Point| it.target.solved && it.target.result != it.reference.result;
     if let Some(point) = points.iter().find(disagrees) {
         return Err(format!("the solvers contradict each other at size {}", point.size));

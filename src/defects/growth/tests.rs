@@ -43,6 +43,23 @@ impl Timer for Formulas {
     }
 }
 
+/// A timer whose runs follow a rule.
+struct Ruled<F>(F);
+
+impl<F: Fn(Role, SizedScript<'_>, f64) -> Result<Measured>> Timer for Ruled<F> {
+    fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
+        self.0(role, sized, limit)
+    }
+
+    fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
+        Ok((self.time(Role::Target, sized, limit)?, sample(&[("main;lookup", 50)])))
+    }
+}
+
+fn ruled(rule: impl Fn(Role, SizedScript<'_>, f64) -> Result<Measured>) -> impl Timer {
+    Ruled(rule)
+}
+
 pub(super) fn sample(folded: &[(&str, u32)]) -> Stacks {
     let mut stacks = Stacks::default();
     for &(stack, count) in folded {
@@ -90,9 +107,14 @@ fn irregular(size: f64) -> f64 {
     quadratic(size) / if (size as u32).is_power_of_two() { 1.0 } else { 6.0 }
 }
 
-fn judge(target: fn(f64) -> f64, reference: fn(f64) -> f64) -> String {
-    let series = Series::measure(&template(), DEMAND, &Formulas([target, reference]));
+/// The law of the template, or why it has none.
+fn find_law(demand: Demand, timer: &dyn Timer) -> String {
+    let series = Series::measure(&template(), demand, timer);
     series.expect("no error").map_or_else(|why| why, |it| it.law.to_string())
+}
+
+fn judge(target: fn(f64) -> f64, reference: fn(f64) -> f64) -> String {
+    find_law(DEMAND, &Formulas([target, reference]))
 }
 
 #[test]
@@ -115,54 +137,29 @@ fn times_that_are_too_few_or_too_irregular_for_a_law_are_steep() {
 
 #[test]
 fn a_users_steep_exponential_gets_its_law_on_a_machine_of_any_speed() {
-    /// A machine that is so many times slower.
-    struct Slowed(f64);
-
-    impl Timer for Slowed {
-        fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
-            let formulas = Formulas([|n| 1e-7 * 3_f64.powf(n), linear]);
-            let run = formulas.time(role, sized, limit / self.0)?;
-            Ok(Measured { seconds: self.0 * run.seconds, ..run })
-        }
-
-        fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-            Ok((self.time(Role::Target, sized, limit)?, Stacks::default()))
-        }
-    }
-
+    let formulas = Formulas([|n| 1e-7 * 3_f64.powf(n), linear]);
     for percent in 50..200 {
-        let series =
-            Series::measure(&template(), USERS_DEMAND, &Slowed(f64::from(percent) / 100.0));
-        let law = series.expect("no error").expect("growth").law;
-        assert_eq!(law.to_string(), "grows as 3.0^n", "at {percent} %");
+        let slowness = f64::from(percent) / 100.0;
+        let machine = ruled(|role, sized, limit| {
+            let run = formulas.time(role, sized, limit / slowness)?;
+            Ok(Measured { seconds: slowness * run.seconds, ..run })
+        });
+        assert_eq!(find_law(USERS_DEMAND, &machine), "grows as 3.0^n", "at {percent} %");
     }
 }
 
 #[test]
 fn a_users_script_gets_its_law_despite_disturbed_runs_but_none_if_it_is_irregular() {
-    /// The target's first run at some sizes takes six times as long.
-    #[derive(Default)]
-    struct Disturbed(RefCell<BTreeSet<u32>>);
+    // The target's first run at some sizes takes six times as long.
+    let sizes = RefCell::new(BTreeSet::new());
+    let disturbed = ruled(|role, sized, limit| {
+        let is_first = role == Role::Target && sizes.borrow_mut().insert(sized.size);
+        let target = if is_first { |n| 6.0 * irregular(n) } else { quadratic };
+        Formulas([target, linear]).time(role, sized, limit)
+    });
 
-    impl Timer for Disturbed {
-        fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
-            let is_first = role == Role::Target && self.0.borrow_mut().insert(sized.size);
-            let target = if is_first { |n| 6.0 * irregular(n) } else { quadratic };
-            Formulas([target, linear]).time(role, sized, limit)
-        }
-
-        fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-            Ok((self.time(Role::Target, sized, limit)?, Stacks::default()))
-        }
-    }
-
-    let find_law = |timer: &dyn Timer| {
-        let series = Series::measure(&template(), USERS_DEMAND, timer);
-        series.expect("no error").expect("growth").law.to_string()
-    };
-
-    assert_eq!(find_law(&Disturbed::default()), "grows as n^2.0");
-    assert_eq!(find_law(&Formulas([irregular, linear])), "grows steeply");
+    assert_eq!(find_law(USERS_DEMAND, &disturbed), "grows as n^2.0");
+    assert_eq!(find_law(USERS_DEMAND, &Formulas([irregular, linear])), "grows steeply");
 }
 
 #[test]
@@ -203,45 +200,29 @@ fn a_long_fixed_part_of_the_script_makes_no_linear_time_a_defect() {
 
 #[test]
 fn a_search_gives_up_early_on_a_template_that_grows_for_both_solvers() {
-    struct Counting(RefCell<f64>);
+    let seconds = RefCell::new(0.0);
+    let timer = ruled(|role, sized, limit| {
+        let run = Formulas([|n| 7.0 * quadratic(n), quadratic]).time(role, sized, limit)?;
+        *seconds.borrow_mut() += run.seconds;
+        Ok(run)
+    });
 
-    impl Timer for Counting {
-        fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
-            let run = Formulas([|n| 7.0 * quadratic(n), quadratic]).time(role, sized, limit)?;
-            *self.0.borrow_mut() += run.seconds;
-            Ok(run)
-        }
-
-        fn sample(&self, _: SizedScript<'_>, _: f64) -> Result<(Measured, Stacks)> {
-            unreachable!("a series takes no sample")
-        }
-    }
-
-    let timer = Counting(RefCell::default());
     assert!(Series::measure(&template(), DEMAND, &timer).expect("no error").is_err());
-    assert!(timer.0.take() < 3.5);
+    assert!(seconds.take() < 3.5);
 }
 
 #[test]
 fn a_reduction_keeps_what_makes_the_reference_quick() {
-    /// The reference needs `or` to be quick.
-    struct Disjunctive;
-
-    impl Timer for Disjunctive {
-        fn time(&self, role: Role, sized: SizedScript<'_>, limit: f64) -> Result<Measured> {
-            let is_quick = sized.template.text(1).is_some_and(|it| it.contains("(or"));
-            let reference = if is_quick { linear } else { |n| quadratic(n) / 20.0 };
-            Formulas([quadratic, reference]).time(role, sized, limit)
-        }
-
-        fn sample(&self, sized: SizedScript<'_>, limit: f64) -> Result<(Measured, Stacks)> {
-            Formulas([quadratic, linear]).sample(sized, limit)
-        }
-    }
+    // The reference needs `or` to be quick.
+    let timer = ruled(|role, sized, limit| {
+        let is_quick = sized.template.text(1).is_some_and(|it| it.contains("(or"));
+        let reference = if is_quick { linear } else { |n| quadratic(n) / 20.0 };
+        Formulas([quadratic, reference]).time(role, sized, limit)
+    });
 
     let function = Function::of(&sample(&[("main;lookup", 50)]));
     let growing = Growing { template: template(), size: 1000, function, ..Growing::default() };
-    let reduced = growing.reduce(&Disjunctive, &|| false).expect("no error");
+    let reduced = growing.reduce(&timer, &|| false).expect("no error");
 
     let text = reduced.template.text(1).expect("a text");
     assert!(text.contains("(or") && !text.contains('+'), "{text}");

@@ -63,10 +63,7 @@ pub(crate) struct SolverTimer<'a> {
 
 impl SolverTimer<'_> {
     /// Counts the target's calls. The inner error says why it cannot.
-    pub(super) fn count(
-        &self,
-        sized: SizedScript<'_>,
-    ) -> Result<std::result::Result<Profile, String>> {
+    pub(super) fn count(&self, sized: SizedScript<'_>) -> Result<Result<Profile, String>> {
         let text = write_for(self.sampled, sized).unwrap_or_default();
         count_calls(self.sampled, &text, self.meter, self.interrupt)
     }
