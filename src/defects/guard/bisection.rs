@@ -13,16 +13,9 @@ pub(crate) enum Order {
     OldestFirst,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Finding {
-    /// It passes the first and fails the second. All between them were skipped.
-    Between(usize, usize),
-    /// It fails this one, and no earlier one could be tested.
-    BadFrom(usize),
-    /// It passes this one, and no later one could be tested.
-    GoodUntil(usize),
-    Untested,
-}
+/// The last revision that a test passes before its first failure, and that failure. Once the
+/// bisection is over, all between them were skipped.
+pub(crate) type Bounds = (Option<usize>, Option<usize>);
 
 #[derive(Debug)]
 pub(crate) struct Bisection {
@@ -40,16 +33,12 @@ impl Bisection {
         self.outcomes[test][revision] = Some(outcome);
     }
 
-    /// The first revision that the test fails, and the last one before it that it passes.
-    fn bounds(&self, test: usize) -> (Option<usize>, Option<usize>) {
+    pub(crate) fn bounds(&self, test: usize) -> Bounds {
         let outcomes = &self.outcomes[test];
         let bad = outcomes.iter().position(|it| *it == Some(Outcome::Fail));
-        (
-            outcomes[..bad.unwrap_or(outcomes.len())]
-                .iter()
-                .rposition(|it| *it == Some(Outcome::Pass)),
-            bad,
-        )
+        let before = &outcomes[..bad.unwrap_or(outcomes.len())];
+        let good = before.iter().rposition(|it| *it == Some(Outcome::Pass));
+        (good, bad)
     }
 
     /// The revisions that can still tell something about a test.
@@ -88,15 +77,6 @@ impl Bisection {
         };
         Some((revision, (0..open.len()).filter(|&test| open[test].contains(&revision)).collect()))
     }
-
-    pub(crate) fn finding(&self, test: usize) -> Finding {
-        match self.bounds(test) {
-            (Some(good), Some(bad)) => Finding::Between(good, bad),
-            (None, Some(bad)) => Finding::BadFrom(bad),
-            (Some(good), None) => Finding::GoodUntil(good),
-            (None, None) => Finding::Untested,
-        }
-    }
 }
 
 #[cfg(test)]
@@ -109,7 +89,7 @@ mod tests {
         tests: usize,
         order: Order,
         outcome: impl Fn(usize, usize) -> Outcome,
-    ) -> (Vec<Finding>, usize) {
+    ) -> (Vec<Bounds>, usize) {
         let (mut bisection, mut builds) = (Bisection::new(tests, 30, order), 0);
         while let Some((revision, open)) = bisection.next(|_, _| false) {
             builds += 1;
@@ -117,7 +97,7 @@ mod tests {
                 bisection.note(test, revision, outcome(test, revision));
             }
         }
-        ((0..tests).map(|test| bisection.finding(test)).collect(), builds)
+        ((0..tests).map(|test| bisection.bounds(test)).collect(), builds)
     }
 
     #[test]
@@ -132,9 +112,8 @@ mod tests {
                 _ if revision < culprits[test] => Outcome::Pass,
                 _ => Outcome::Fail,
             });
-            let expected = culprits.iter().map(|&bad| {
-                Finding::Between((0..bad).rfind(|it| !broken.contains(it)).expect("the first"), bad)
-            });
+            let last_good = |bad| (0..bad).rfind(|it| !broken.contains(it));
+            let expected = culprits.iter().map(|&bad| (last_good(bad), Some(bad)));
             assert_eq!(findings, expected.collect::<Vec<_>>());
             all.push(builds);
         }
@@ -145,13 +124,11 @@ mod tests {
     #[test]
     fn the_ends_are_checked_and_releases_give_the_very_first_failure() {
         let always = |test: usize, _| [Outcome::Pass, Outcome::Fail, Outcome::Error][test];
-        assert_eq!(
-            bisected(3, Order::Halving, always).0,
-            [Finding::GoodUntil(29), Finding::BadFrom(0), Finding::Untested]
-        );
+        let (findings, _) = bisected(3, Order::Halving, always);
+        assert_eq!(findings, [(Some(29), None), (None, Some(0)), (None, None)]);
         let twice = |_, revision| {
             if revision == 3 || revision > 20 { Outcome::Fail } else { Outcome::Pass }
         };
-        assert_eq!(bisected(1, Order::OldestFirst, twice), (vec![Finding::Between(2, 3)], 4));
+        assert_eq!(bisected(1, Order::OldestFirst, twice), (vec![(Some(2), Some(3))], 4));
     }
 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use super::history::Verdict;
 use crate::defects::reports::Culprit;
 use crate::defects::results::store_above;
-use crate::defects::store::{Entry, Fact, Store};
+use crate::defects::store::{Fact, Store};
 
 /// Culprits by the text of their scripts.
 pub(crate) type Culprits = BTreeMap<String, Culprit>;
@@ -29,20 +29,14 @@ pub(crate) fn by_store(
 
 /// Notes the culprits that tell the store something new.
 pub(crate) fn note(store: &mut Store, culprits: &Culprits) {
-    let new = |entry: &Entry| {
-        let culprit = culprits
-            .get(&entry.example_text(store.setting()))
-            .filter(|_| !entry.found.is_known())?;
+    for id in 0..store.entries().len() {
+        let entry = &store.entries()[id];
+        let Some(culprit) = culprits.get(&entry.example_text(store.setting())) else { continue };
         // A commit says more than a release.
-        let is_news = entry
-            .culprit
-            .as_ref()
-            .is_none_or(|old| old != culprit && culprit.subject.is_some() >= old.subject.is_some());
-        is_news.then(|| Fact::Bisected(culprit.clone()))
-    };
-    for (id, fact) in store.entries().iter().map(new).enumerate().collect::<Vec<_>>() {
-        if let Some(fact) = fact {
-            store.note(id, fact);
+        let is_better =
+            |old: &Culprit| old != culprit && culprit.subject.is_some() >= old.subject.is_some();
+        if !entry.found.is_known() && entry.culprit.as_ref().is_none_or(is_better) {
+            store.note(id, Fact::Bisected(culprit.clone()));
         }
     }
 }

@@ -57,11 +57,8 @@ impl Test {
                 return Ok(Some(Answer::Unknown(String::new())));
             }
 
-            let agreed = said
-                .first()
-                .zip(said.last())
-                .filter(|(one, other)| one != other && one.0 == other.0);
-            Ok(agreed.and_then(|((answer, _), _)| Answer::said(answer)))
+            let [(answer, _), .., (last, _)] = Vec::from_iter(said)[..] else { return Ok(None) };
+            Ok(Answer::said(answer).filter(|_| answer == last))
         };
         self.expected
             .iter()

@@ -5,7 +5,7 @@ mod commits;
 mod git;
 mod releases;
 
-use super::bisection::{Bisection, Finding, Order};
+use super::bisection::{Bisection, Bounds, Order};
 use super::test::{Outcome, Test};
 use crate::defects::reports::Culprit;
 pub(crate) use commits::{Build, Commits};
@@ -36,6 +36,12 @@ pub(crate) struct Revision {
     /// Of a commit.
     subject: Option<String>,
     is_merge: bool,
+}
+
+impl Revision {
+    fn of_release(name: &str) -> Self {
+        Revision { name: name.to_owned(), subject: None, is_merge: false }
+    }
 }
 
 /// Releases or commits, oldest first.
@@ -94,11 +100,8 @@ pub(crate) fn bisect<'a>(
         bisection.next(|test, revision| history.is_free(&tests[test], revision))
     {
         tried += 1;
-        match history.test(
-            revision,
-            &open.iter().map(|&test| &tests[test]).collect::<Vec<_>>(),
-            interrupt,
-        )? {
+        let open_tests: Vec<&Test> = open.iter().map(|&test| &tests[test]).collect();
+        match history.test(revision, &open_tests, interrupt)? {
             Ok(outcomes) => {
                 let count = |outcome| outcomes.iter().filter(|it| **it == outcome).count();
                 let (name, scripts) = (&revisions[revision].name, counted(open.len(), "script"));
@@ -126,36 +129,31 @@ pub(crate) fn bisect<'a>(
         }
     }
     let verdict = |(index, test)| {
-        let finding = bisection.finding(index);
-        let first_bad = if let Finding::Between(_, bad) | Finding::BadFrom(bad) = finding {
-            Some(bad)
-        } else {
-            None
-        };
-        Verdict { test, first_bad, culprit: culprit(finding, &revisions) }
+        let bounds = bisection.bounds(index);
+        Verdict { test, first_bad: bounds.1, culprit: culprit(bounds, &revisions) }
     };
     let verdicts = tests.iter().enumerate().map(verdict).collect();
     Ok(Bisected { revisions, verdicts, tried, builds: history.builds() })
 }
 
-fn culprit(finding: Finding, revisions: &[Revision]) -> Result<Culprit, String> {
+fn culprit(bounds: Bounds, revisions: &[Revision]) -> Result<Culprit, String> {
     let name = |index: usize| revisions[index].name.clone();
-    match finding {
-        Finding::Between(good, bad) => Ok(Culprit {
+    match bounds {
+        (Some(good), Some(bad)) => Ok(Culprit {
             last_good: name(good),
             skipped: (good + 1..bad).map(name).collect(),
             first_bad: name(bad),
             subject: revisions[bad].subject.clone(),
             is_merge: revisions[bad].is_merge,
         }),
-        Finding::BadFrom(0) => Err(format!("{} already fails, so try an older --good", name(0))),
-        Finding::BadFrom(bad) => Err(format!(
+        (None, Some(0)) => Err(format!("{} already fails, so try an older --good", name(0))),
+        (None, Some(bad)) => Err(format!(
             "{} fails, and no earlier revision gave a verdict: repeat the command if the machine \
              was busy, or try an older --good",
             name(bad)
         )),
-        Finding::GoodUntil(good) => Err(format!("{} still passes", name(good))),
-        Finding::Untested => Err("no revision could be tested; `regress` says why".to_owned()),
+        (Some(good), None) => Err(format!("{} still passes", name(good))),
+        (None, None) => Err("no revision could be tested; `regress` says why".to_owned()),
     }
 }
 
@@ -165,12 +163,8 @@ mod tests {
 
     #[test]
     fn revisions_without_a_verdict_are_not_taken_for_bad_ones() {
-        let revisions = ["a", "b"].map(|name| Revision {
-            name: name.to_owned(),
-            subject: None,
-            is_merge: false,
-        });
-        let said = |bad| culprit(Finding::BadFrom(bad), &revisions).expect_err("no culprit");
+        let revisions = ["a", "b"].map(Revision::of_release);
+        let said = |bad| culprit((None, Some(bad)), &revisions).expect_err("no culprit");
         assert!(said(0).starts_with("a already fails"));
         assert!(said(1).starts_with("b fails, and no earlier revision gave a verdict"));
     }

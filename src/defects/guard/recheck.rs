@@ -81,19 +81,10 @@ pub(crate) fn recheck(
         for id in ids.into_iter().filter(|_| fixed) {
             store.note(id, Fact::Dismissed(Dismissal::Answered));
         }
-        now.insert(
-            name,
-            KnownDefect {
-                cause,
-                fixed,
-                returned,
-                by_luck,
-                doubt,
-                script,
-                checks: checks + 1,
-                identity: None,
-            },
-        );
+        let checks = checks + 1;
+        let defect =
+            KnownDefect { cause, fixed, returned, by_luck, doubt, script, checks, identity: None };
+        now.insert(name, defect);
     }
     Ok(now)
 }

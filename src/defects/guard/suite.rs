@@ -97,16 +97,13 @@ impl Suite<'_> {
             .filter(|_| file.ends_with(names::REDUCED) && file.with_file_name(SCRIPT).is_file());
         let name =
             folder.filter(|it| !it.as_os_str().is_empty()).unwrap_or(file).display().to_string();
+        let options = directives(&text, "COMMAND-LINE:").next().unwrap_or_default();
         let mut test = Test {
             name,
             file: file.to_owned(),
             script,
             expected,
-            options: directives(&text, "COMMAND-LINE:")
-                .take(1)
-                .flat_map(str::split_whitespace)
-                .map(str::to_owned)
-                .collect(),
+            options: options.split_whitespace().map(str::to_owned).collect(),
             omission: describe_queries_after_exit(&text),
             limit: LIMIT,
             checks_model: true,
@@ -175,10 +172,8 @@ pub(crate) fn script_of(folder: &Path) -> Option<PathBuf> {
 
 /// Whether the script belongs to a finding about the solver of this label.
 pub(crate) fn is_about(script: &Path, solver: &str) -> bool {
-    script
-        .parent()
-        .and_then(finding_in)
-        .is_some_and(|finding| finding.solvers.iter().any(|it| it == solver))
+    let finding = script.parent().and_then(finding_in);
+    finding.is_some_and(|finding| finding.solvers.iter().any(|it| it == solver))
 }
 
 /// What a script says of its answers: by `; EXPECT:` lines, the text of a file `NAME.expected.out`
@@ -190,11 +185,8 @@ fn expected(
     script: &Script,
 ) -> anyhow::Result<Vec<Option<Answer>>> {
     let commented = directives(text, "EXPECT:").filter(|_| beside.is_none());
-    let listed: Vec<_> = commented
-        .chain(beside.iter().flat_map(|it| it.lines()))
-        .filter_map(Answer::said)
-        .map(Some)
-        .collect();
+    let lines = commented.chain(beside.iter().flat_map(|it| it.lines()));
+    let listed: Vec<_> = lines.filter_map(Answer::said).map(Some).collect();
     let queries = script.queries().count();
     if !listed.is_empty() {
         ensure!(
@@ -211,12 +203,8 @@ fn expected(
         }
         _ => None,
     };
-    Ok(script
-        .commands
-        .split(Command::is_query)
-        .take(queries)
-        .map(|before| before.iter().rev().find_map(status))
-        .collect())
+    let before_queries = script.commands.split(Command::is_query).take(queries);
+    Ok(before_queries.map(|before| before.iter().rev().find_map(status)).collect())
 }
 
 /// What follows `name` in the comments that begin with it.
@@ -228,10 +216,6 @@ fn directives<'a>(text: &'a str, name: &'a str) -> impl Iterator<Item = &'a str>
 /// be one.
 fn confirmed_in(home: &Path) -> Vec<u128> {
     let store = Store::read(home).ok().flatten();
-    store
-        .iter()
-        .flat_map(Store::entries)
-        .filter(|it| it.is_confirmed())
-        .map(|it| canonical_hash(it.script()))
-        .collect()
+    let confirmed = store.iter().flat_map(Store::entries).filter(|it| it.is_confirmed());
+    confirmed.map(|it| canonical_hash(it.script())).collect()
 }

@@ -196,10 +196,7 @@ impl Test {
                     return ended(Outcome::Fail, format!("no answer{place} in {seconds} s"));
                 }
                 (Answer::Timeout, _) if run.says_nothing() => {
-                    return ended(
-                        Outcome::Error,
-                        "the solver slept, or got no CPU time".to_owned(),
-                    );
+                    return ended(Outcome::Error, "the solver slept, or got no CPU time".into());
                 }
                 _ if answer.is_refusal() || answer.is_cut() || *answer == Answer::Killed => {
                     return ended(Outcome::Error, answer.to_string());
@@ -208,10 +205,8 @@ impl Test {
             }
         }
         if self.checks_memory && Symptom::Memory.shows_in(&run.timed, None, limit) {
-            return ended(
-                Outcome::Fail,
-                format!("takes {} MB", run.timed.peak_memory_bytes / 1_000_000),
-            );
+            let megabytes = run.timed.peak_memory_bytes / 1_000_000;
+            return ended(Outcome::Fail, format!("takes {megabytes} MB"));
         }
         if let Some(SlowCommand { text, stopped: Some(run), .. }) = &slow {
             let why = match &run.answer {
@@ -227,12 +222,10 @@ impl Test {
         }
         if is_judged && answers == [Answer::Sat] {
             let said = Testimony::of(solver, script, limit, interrupt)?;
-            if let Some(why) = said
-                .crash()
-                .map(|(message, _)| format!("crash ({message})"))
-                .or(said.model_is_wrong().then(|| "its model is invalid".to_owned()))
-            {
-                return wrong(why);
+            if let Some((message, _)) = said.crash() {
+                return wrong(format!("crash ({message})"));
+            } else if said.model_is_wrong() {
+                return wrong("its model is invalid".to_owned());
             }
         }
         if is_warm_up_open {

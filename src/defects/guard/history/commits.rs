@@ -110,22 +110,16 @@ impl<'a> Commits<'a> {
         progress!("{} commits; builds and results are kept in {}", revisions.len(), work.display());
         // Of a shallow repository git makes a copy, which lacks the commits that were fetched
         // since.
-        let has = |it: &Revision| {
-            git(&work.join("clone"), &["cat-file", "-e", &it.name], interrupt).is_ok()
-        };
-        if !work.join("clone").is_dir()
-            || !revisions.first().into_iter().chain(revisions.last()).all(has)
-        {
+        let clone = work.join("clone");
+        let has = |it: &Revision| git(&clone, &["cat-file", "-e", &it.name], interrupt).is_ok();
+        if !clone.is_dir() || !revisions.first().into_iter().chain(revisions.last()).all(has) {
             ensure!(!interrupt.is_set(), OracleError::Interrupted);
-            remove_folder(&work.join("clone"))?;
+            remove_folder(&clone)?;
             remove_folder(&work.join("cloning"))?;
             // It borrows the objects, so it also has the commits that come later.
-            git(
-                &work,
-                &["clone", "--quiet", "--shared", "--no-checkout", &origin, "cloning"],
-                interrupt,
-            )?;
-            fs::rename(work.join("cloning"), work.join("clone"))?;
+            let arguments = ["clone", "--quiet", "--shared", "--no-checkout", &origin, "cloning"];
+            git(&work, &arguments, interrupt)?;
+            fs::rename(work.join("cloning"), clone)?;
         }
         let state = |it: &Revision| {
             read_json(&work.join(&it.name).join(STATE)).ok().flatten().unwrap_or_default()
@@ -148,12 +142,8 @@ impl<'a> Commits<'a> {
         }
         // What failed while nothing worked is tried again.
         if !commits.has_worked() {
-            for (state, revision) in commits
-                .states
-                .iter_mut()
-                .zip(&commits.revisions)
-                .filter(|(state, _)| state.broken.is_some())
-            {
+            let states = commits.states.iter_mut().zip(&commits.revisions);
+            for (state, revision) in states.filter(|(state, _)| state.broken.is_some()) {
                 *state = State::default();
                 remove_folder(&commits.work.join(&revision.name))?;
             }
@@ -171,24 +161,13 @@ impl<'a> Commits<'a> {
 
     fn key(&self, test: &Test) -> String {
         let Test { script, expected, limit, checks_model, checks_memory, .. } = test;
-        hash(&format!(
-            "{:?}",
-            (
-                script.to_text(Dialect::SmtLib26).ok(),
-                expected,
-                limit,
-                checks_model,
-                checks_memory,
-                &self.options
-            )
-        ))
+        let text = script.to_text(Dialect::SmtLib26).ok();
+        hash(&format!("{:?}", (text, expected, limit, checks_model, checks_memory, &self.options)))
     }
 
     fn save(&self, revision: usize) -> anyhow::Result<()> {
-        Ok(write_atomically(
-            &self.folder(revision).join(STATE),
-            &serde_json::to_vec(&self.states[revision])?,
-        )?)
+        let json = serde_json::to_vec(&self.states[revision])?;
+        Ok(write_atomically(&self.folder(revision).join(STATE), &json)?)
     }
 
     /// The commit's executable; `Err` inside says why there is none.
@@ -197,13 +176,12 @@ impl<'a> Commits<'a> {
         revision: usize,
         interrupt: &Interrupt,
     ) -> anyhow::Result<Result<PathBuf, String>> {
-        let (folder, clone, name) =
-            (self.folder(revision), self.work.join("clone"), &self.revisions[revision].name);
-        let (kept, made, log) = (
-            folder.join(self.executable.file_name().unwrap_or_default()),
-            clone.join(&self.executable),
-            folder.join("build.log"),
-        );
+        let name = &self.revisions[revision].name;
+        let folder = self.folder(revision);
+        let clone = self.work.join("clone");
+        let kept = folder.join(self.executable.file_name().unwrap_or_default());
+        let made = clone.join(&self.executable);
+        let log = folder.join("build.log");
         if self.states[revision].is_kept && kept.is_file() {
             return Ok(Ok(kept));
         }
@@ -214,11 +192,8 @@ impl<'a> Commits<'a> {
         // Other products of the last build stay, so that this one is incremental. A killed git
         // leaves its lock.
         for stale in [&made, &clone.join(".git/index.lock")] {
-            if stale
-                .parent()
-                .and_then(|it| it.canonicalize().ok())
-                .zip(clone.canonicalize().ok())
-                .is_some_and(|(it, clone)| it.starts_with(clone))
+            if let Some(Ok(parent)) = stale.parent().map(Path::canonicalize)
+                && clone.canonicalize().is_ok_and(|clone| parent.starts_with(clone))
             {
                 fs::remove_file(stale).ok();
             }
@@ -228,16 +203,15 @@ impl<'a> Commits<'a> {
         self.builds += 1;
         let line = format!("exec >{} 2>&1\n{}", quote(&log.to_string_lossy()), self.build.command);
         let ended = tool("sh", &["-c", &line], &clone, self.build.limit.as_secs_f64(), interrupt)?;
-        let why = match () {
-            () if ended.stopped.is_some() => {
-                return Ok(Err(format!(
-                    "the build was killed, or reached --build-limit; see {}",
-                    log.display()
-                )));
-            }
-            () if !ended.succeeded() => Some("the build failed".to_owned()),
-            () => (!made.is_file())
-                .then(|| format!("the build did not produce {}", self.executable.display())),
+        if ended.stopped.is_some() {
+            let why = "the build was killed, or reached --build-limit";
+            return Ok(Err(format!("{why}; see {}", log.display())));
+        }
+        let why = if ended.succeeded() {
+            (!made.is_file())
+                .then(|| format!("the build did not produce {}", self.executable.display()))
+        } else {
+            Some("the build failed".to_owned())
         };
         let state = &mut self.states[revision];
         state.broken = why.map(|why| format!("{why}; see {}", log.display()));
@@ -276,11 +250,8 @@ impl History for Commits<'_> {
         interrupt: &Interrupt,
     ) -> anyhow::Result<Result<Vec<Outcome>, String>> {
         let keys: Vec<String> = tests.iter().map(|test| self.key(test)).collect();
-        let new: Vec<_> = tests
-            .iter()
-            .zip(&keys)
-            .filter(|(_, key)| !self.states[revision].outcomes.contains_key(*key))
-            .collect();
+        let known = &self.states[revision].outcomes;
+        let new: Vec<_> = tests.iter().zip(&keys).filter(|it| !known.contains_key(it.1)).collect();
         if !new.is_empty() {
             let spec = self.built(revision, interrupt)?.map(|path| SolverSpec {
                 name: path.display().to_string(),
@@ -304,9 +275,8 @@ impl History for Commits<'_> {
                 Err(why) => return Ok(Err(why)),
             };
             for (test, key) in new {
-                self.states[revision]
-                    .outcomes
-                    .insert(key.clone(), test.run(&solver, interrupt)?.outcome);
+                let outcome = test.run(&solver, interrupt)?.outcome;
+                self.states[revision].outcomes.insert(key.clone(), outcome);
                 self.save(revision)?;
             }
         }

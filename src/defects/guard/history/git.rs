@@ -1,7 +1,6 @@
 //! Calls of git and of other tools in a repository.
 
 use std::collections::BTreeSet;
-use std::ops::Bound;
 use std::path::Path;
 
 use anyhow::{Context, ensure};
@@ -58,21 +57,13 @@ pub(super) fn range(
     let later = ask(&["rev-list", "--ancestry-path", &format!("{good}..{bad}")])?;
     let later: BTreeSet<&str> = later.lines().chain([good.as_str()]).collect();
     // An abbreviated name sorts just before the whole one.
-    let descends = |name: &str| {
-        later
-            .range::<str, _>((Bound::Included(name), Bound::Unbounded))
-            .next()
-            .is_some_and(|it| it.starts_with(name))
-    };
+    let descends = |name: &str| later.range(name..).next().is_some_and(|it| it.starts_with(name));
     let revision = |line: &str| {
         let mut fields = line.splitn(3, '\t');
-        let (name, parents, subject) =
-            (fields.next()?, fields.next().unwrap_or(""), fields.next().unwrap_or(""));
-        Some(Revision {
-            name: name.to_owned(),
-            subject: Some(subject.to_owned()),
-            is_merge: parents.contains(' '),
-        })
+        let name = fields.next()?.to_owned();
+        let is_merge = fields.next().is_some_and(|parents| parents.contains(' '));
+        let subject = Some(fields.next().unwrap_or("").to_owned());
+        Some(Revision { name, subject, is_merge })
     };
     Ok(lines.lines().filter_map(revision).filter(|it| descends(&it.name)).collect())
 }

@@ -56,14 +56,8 @@ impl<'a> Releases<'a> {
         for end in [solvers.first(), solvers.last()].into_iter().flatten() {
             provide(end)?;
         }
-        Ok(Releases {
-            revisions: solvers
-                .iter()
-                .map(|it| Revision { name: it.to_string(), subject: None, is_merge: false })
-                .collect(),
-            solvers,
-            provide,
-        })
+        let revisions = solvers.iter().map(|it| Revision::of_release(&it.to_string())).collect();
+        Ok(Releases { solvers, revisions, provide })
     }
 }
 
@@ -86,10 +80,7 @@ impl History for Releases<'_> {
             Err(error) if !interrupt.is_set() => return Ok(Err(message(&error))),
             solver => InstalledProver::new(solver?),
         };
-        tests
-            .iter()
-            .map(|test| Ok(test.run(&solver, interrupt)?.outcome))
-            .collect::<anyhow::Result<_>>()
-            .map(Ok)
+        let outcomes = tests.iter().map(|test| Ok(test.run(&solver, interrupt)?.outcome));
+        outcomes.collect::<anyhow::Result<_>>().map(Ok)
     }
 }
