@@ -14,7 +14,6 @@ pub(crate) const CHAIN: u32 = 30;
 /// more than making some.
 const BLOCK: u64 = 1000;
 
-/// How chains are made.
 #[derive(Clone, Debug)]
 pub(crate) struct ChainSettings {
     /// How a step changes a script.

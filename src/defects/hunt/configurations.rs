@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use toml::Spanned;
 
-use super::lists::ListError;
+use super::lists::{ListError, read_toml};
 use super::source::Case;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::random::{below, chance, mix, rng_for};
@@ -27,30 +27,23 @@ impl OptionSets {
     ) -> Result<OptionSets, ListError> {
         let at = |offset, reason: &str| ListError::at(name, text, offset, reason);
         let written: BTreeMap<Spanned<String>, Spanned<Vec<Spanned<String>>>> =
-            toml::from_str(text)
-                .map_err(|error| at(error.span().map_or(0, |span| span.start), error.message()))?;
+            read_toml(text, name)?;
         let mut sets = BTreeMap::new();
         for (solver, written) in written {
             if !solvers.iter().any(|spec| spec.name == *solver.get_ref()) {
-                return Err(at(
-                    solver.span().start,
-                    &format!("no --solver is called `{}`", solver.get_ref()),
-                ));
+                let why = format!("no --solver is called `{}`", solver.get_ref());
+                return Err(at(solver.span().start, &why));
             }
             if written.get_ref().is_empty() {
-                return Err(at(
-                    written.span().start,
-                    "the list of option sets is empty; use \"\" for no options",
-                ));
+                let why = "the list of option sets is empty; use \"\" for no options";
+                return Err(at(written.span().start, why));
             }
             let one = |set: &Spanned<String>| {
                 shlex::split(set.get_ref())
                     .ok_or_else(|| at(set.span().start, "a quote is not closed"))
             };
-            sets.insert(
-                solver.get_ref().clone(),
-                written.get_ref().iter().map(one).collect::<Result<_, _>>()?,
-            );
+            let read = written.get_ref().iter().map(one).collect::<Result<_, _>>()?;
+            sets.insert(solver.into_inner(), read);
         }
         Ok(OptionSets(sets))
     }
@@ -97,10 +90,8 @@ impl Configurations {
 
     /// The places of those that are asked about a script: one of each solver.
     pub(crate) fn of(&self, case: &Case) -> Vec<usize> {
-        let name = case
-            .seed
-            .bytes()
-            .fold(0, |hash: u64, byte| mix(hash.wrapping_add(u64::from(byte) + 1)));
+        let add = |hash: u64, byte| mix(hash.wrapping_add(u64::from(byte) + 1));
+        let name = case.seed.bytes().fold(0, add);
         let draw = |(slot, Group { plain, by_tactic }): (usize, &Group)| {
             let mut rng = rng_for(self.seed.wrapping_add(name), case.number, slot as u32);
             let is_plain =

@@ -39,11 +39,8 @@ impl Source for Fresh {
         let first = first + seed * A_ROUND as usize;
         let cases = (0..A_ROUND).map(|place| {
             let number = first + place as usize + 1;
-            let script = self.generator.generate(&mut rng_for(
-                self.seed,
-                round,
-                seed as u32 * A_ROUND + place,
-            ));
+            let mut rng = rng_for(self.seed, round, seed as u32 * A_ROUND + place);
+            let script = self.generator.generate(&mut rng);
             Case::open(format!("{} {number}", self.name), 1, script)
         });
         Ok(Some(cases.collect()))

@@ -92,13 +92,13 @@ impl AnswerCheck<'_> {
         for found in found {
             let Finding { kind, solvers, .. } = &found.finding;
             let is_crash = *kind == FindingKind::Crash;
-            if persisting.iter().any(|it| {
-                if is_crash {
-                    Sighting::of(it) == Sighting::of(&found)
-                } else {
+            let is_same = |it: &Found| match kind {
+                FindingKind::Crash => Sighting::of(it) == Sighting::of(&found),
+                _ => {
                     it.finding.solvers == *solvers && it.finding.kind.is_wrong() >= kind.is_wrong()
                 }
-            }) {
+            };
+            if persisting.iter().any(is_same) {
                 continue;
             }
             if is_crash || (case.tests_options && *kind != FindingKind::Incompleteness) {

@@ -121,11 +121,8 @@ impl<'a> Jury<'a> {
                 // Nobody has seen an unfinished one twice.
                 let once = earlier.defect.once || earlier.defect.unfinished;
                 let defect = Defect { unfinished: false, once, ..earlier.defect.clone() };
-                return Ok(Fact::Reported(Box::new(Report {
-                    defect,
-                    progress: None,
-                    ..earlier.clone()
-                })));
+                let report = Report { defect, progress: None, ..earlier.clone() };
+                return Ok(Fact::Reported(Box::new(report)));
             }
         };
 

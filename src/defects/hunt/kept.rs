@@ -108,10 +108,8 @@ impl<'a> KeptFinding<'a> {
         }
 
         let opponent = kept.opposed.as_ref().and_then(|(prover, _)| said(prover.name()));
-        let seconds = [Some(testimony), opponent]
-            .into_iter()
-            .flatten()
-            .map(|each| each.timed.cpu_seconds.max(each.check_seconds));
+        let runs = std::iter::once(testimony).chain(opponent);
+        let seconds = runs.map(|each| each.timed.cpu_seconds.max(each.check_seconds));
         let slowest = Duration::try_from_secs_f64(seconds.fold(0.0, f64::max)).unwrap_or(limit);
         kept.limit = limit.min(LEAST_LIMIT.max(slowest * PATIENCE));
         Some(kept)
@@ -180,10 +178,8 @@ impl<'a> KeptFinding<'a> {
             }
             FindingKind::Crash => match &self.crash {
                 Some((message, CrashOn::Script)) => {
-                    matches!(
-                        self.answer(guilty, script, interrupt)?,
-                        Answer::Crash(it) if is_same_crash(&it, message)
-                    )
+                    let answer = self.answer(guilty, script, interrupt)?;
+                    matches!(answer, Answer::Crash(it) if is_same_crash(&it, message))
                 }
                 // One that did not come again is kept by nothing: a smaller script that does not
                 // show it proves nothing.
@@ -220,18 +216,11 @@ impl Property for KeptFinding<'_> {
         }
         if let Some((found, provers)) = &self.by_query {
             let mut seconds = 0.0;
-            let shown = Shown::asked(
-                found,
-                script,
-                AnswerCheck { provers, limit: self.limit, interrupt },
-                &mut seconds,
-            )?;
+            let check = AnswerCheck { provers, limit: self.limit, interrupt };
+            let holds =
+                Shown::asked(found, script, check, &mut seconds)?.is_some_and(|it| !it.is_once());
             self.add(seconds);
-            return Ok(if shown.is_some_and(|it| !it.is_once()) {
-                Judgement::Holds
-            } else {
-                Judgement::Fails
-            });
+            return Ok(if holds { Judgement::Holds } else { Judgement::Fails });
         }
         // The truth costs no run of a solver.
         if self.witness.as_ref().is_some_and(|witness| witness.carried_to(script).is_none()) {

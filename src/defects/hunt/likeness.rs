@@ -76,45 +76,34 @@ impl Likeness {
 mod tests {
     use super::*;
 
-    fn likeness(
-        kind: FindingKind,
-        solver: &str,
-        evidence: &str,
-        assertion: &str,
-    ) -> Option<Likeness> {
-        let text = format!(
-            "(declare-fun a () String)\n(declare-fun n () Int)\n(assert \
-             {assertion})\n(check-sat)\n"
-        );
+    const LESS: &str = "(str.< \"a\" a)";
+
+    fn likeness(kind: FindingKind, solver: &str, evidence: &str, atom: &str) -> Option<Likeness> {
+        let text =
+            format!("(declare-const a String)(declare-const n Int)(assert {atom})(check-sat)");
         let small = Script::read(&text);
         Likeness::of(&Found::made_up(kind, solver, evidence, &small), &small)
     }
 
     #[test]
     fn the_same_operators_are_one_defect_of_one_solver() {
-        let model = |kind, assertion| likeness(kind, "z3", "", assertion);
-        let one = model(FindingKind::InvalidModel, "(str.< \"a\" a)");
-        assert_eq!(one, model(FindingKind::SolutionUnsoundness, "(and (= n 0) (str.< a \"\"))"));
-        assert_ne!(one, model(FindingKind::InvalidModel, "(str.<= \"a\" a)"));
-        assert_ne!(one, model(FindingKind::RefutationUnsoundness, "(str.< \"a\" a)"));
-        assert_ne!(one, likeness(FindingKind::InvalidModel, "cvc4", "", "(str.< \"a\" a)"));
-        assert_eq!(
-            one,
-            likeness(FindingKind::InvalidModel, "z3 smt.arith.solver=2", "", "(str.< \"a\" a)")
-        );
-        assert_eq!(
-            model(FindingKind::InvalidModel, "(= a \"b\")"),
-            None,
-            "nothing tells it from others"
-        );
+        let model = |solver, assertion| likeness(FindingKind::InvalidModel, solver, "", assertion);
+        let of_kind = |kind, assertion| likeness(kind, "z3", "", assertion);
+        let one = model("z3", LESS);
+        assert_eq!(one, of_kind(FindingKind::SolutionUnsoundness, "(and (= n 0) (str.< a \"\"))"));
+        assert_ne!(one, model("z3", "(str.<= \"a\" a)"));
+        assert_ne!(one, of_kind(FindingKind::RefutationUnsoundness, LESS));
+        assert_ne!(one, model("cvc4", LESS));
+        assert_eq!(one, model("z3 smt.arith.solver=2", LESS));
+        assert_eq!(model("z3", "(= a \"b\")"), None, "nothing tells it from others");
     }
 
     #[test]
     fn crashes_are_one_defect_if_they_are_at_one_place() {
         let crash = |message, assertion| likeness(FindingKind::Crash, "z3", message, assertion);
-        let one = crash("ASSERTION VIOLATION File: rewriter.cpp Line: 12", "(str.< \"a\" a)");
+        let one = crash("ASSERTION VIOLATION File: rewriter.cpp Line: 12", LESS);
         assert!(one.is_some());
         assert_eq!(one, crash("ASSERTION VIOLATION File: rewriter.cpp Line: 12", "(= a \"b\")"));
-        assert_ne!(one, crash("ASSERTION VIOLATION File: solver.cpp Line: 12", "(str.< \"a\" a)"));
+        assert_ne!(one, crash("ASSERTION VIOLATION File: solver.cpp Line: 12", LESS));
     }
 }

@@ -38,27 +38,24 @@ pub(crate) struct Lists {
 
 /// What is wrong with a file of lists, or of options, and where.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("{name}:{line}:{column}: {reason}")]
-pub(crate) struct ListError {
-    /// The file's name.
-    pub name: String,
-    /// The line, from 1.
-    pub line: usize,
-    /// The column in characters, from 1.
-    pub column: usize,
-    /// What is wrong there.
-    pub reason: String,
-}
+#[error("{0}")]
+pub(crate) struct ListError(String);
 
 impl ListError {
     /// What is wrong at a byte of the text of the file with this name.
     pub(super) fn at(name: &str, text: &str, offset: usize, reason: &str) -> ListError {
         let before = &text[..text.floor_char_boundary(offset)];
         let line_start = before.rfind('\n').map_or(0, |end| end + 1);
-        let (line, column) =
-            (before.matches('\n').count() + 1, before[line_start..].chars().count() + 1);
-        ListError { name: name.to_owned(), line, column, reason: reason.trim_end().to_owned() }
+        let line = before.matches('\n').count() + 1;
+        let column = before[line_start..].chars().count() + 1;
+        ListError(format!("{name}:{line}:{column}: {}", reason.trim_end()))
     }
+}
+
+pub(super) fn read_toml<'a, T: Deserialize<'a>>(text: &'a str, name: &str) -> Result<T, ListError> {
+    toml::from_str(text).map_err(|error| {
+        ListError::at(name, text, error.span().map_or(0, |span| span.start), error.message())
+    })
 }
 
 /// The same as it is written.
@@ -87,8 +84,7 @@ impl Lists {
     /// every output.
     pub(crate) fn read(text: &str, name: &str) -> Result<Lists, ListError> {
         let at = |offset, reason: &str| ListError::at(name, text, offset, reason);
-        let written: Written = toml::from_str(text)
-            .map_err(|error| at(error.span().map_or(0, |span| span.start), error.message()))?;
+        let written: Written = read_toml(text, name)?;
         let plain = |list: Vec<Spanned<String>>| {
             let one = |text: Spanned<String>| match text.get_ref().trim() {
                 "" => Err(at(text.span().start, "an empty string would match every output")),
@@ -156,10 +152,7 @@ mod tests {
     fn lists_hold_for_all_solvers_or_for_one() {
         let lists = Lists::read(FILE, "lists.toml").expect("it is sound");
         let texts = |name: &str| lists.of(&name.parse().expect("a solver"));
-        assert_eq!(
-            (texts("z3@4.8.10 a=b").ignore.len(), texts("/opt/bin/z3").ignore.len()),
-            (1, 1)
-        );
+        assert_eq!(["z3@4.8.10 a=b", "/opt/bin/z3"].map(|it| texts(it).ignore.len()), [1, 1]);
         assert_eq!(texts("cvc5"), Texts { ignore: Vec::new(), ..lists.all.clone() });
         let known = |solver: &str, message: &str| {
             let found = Found::made_up(FindingKind::Crash, solver, message, &Script::default());

@@ -77,11 +77,9 @@ struct BoundSearch<'a> {
 
 impl BoundSearch<'_> {
     fn run(&mut self, bounds: Bounds) -> Result<(), OracleError> {
+        let with_most = |assertions| Bounds { assertions, ..bounds };
         let assertions =
-            self.least(LEAST_ASSERTIONS, bounds.assertions, assertions_of, |assertions| Bounds {
-                assertions,
-                ..bounds
-            })?;
+            self.least(LEAST_ASSERTIONS, bounds.assertions, assertions_of, with_most)?;
         self.least(0, bounds.depth, depth, |depth| Bounds { depth, assertions })?;
         Ok(())
     }

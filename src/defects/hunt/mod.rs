@@ -56,6 +56,8 @@ use asking::Asking;
 use configurations::Configurations;
 use dispatch::Dispatch;
 use lists::Lists;
+#[cfg(test)]
+use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::allowance::Allowance;
 use msf_support::pool::Pool;
@@ -69,23 +71,16 @@ const MOST_OVERDRAFT: Duration = Duration::from_secs(5);
 /// One finding, and the case that it was found on.
 #[derive(Clone, Debug)]
 pub(crate) struct Found {
-    /// The script, and what is known of it.
     pub case: Case,
     /// What all solvers said.
     pub testimonies: Vec<Testimony>,
-    /// Who is wrong, and why.
     pub finding: Finding,
 }
 
 #[cfg(test)]
 impl Found {
     /// A finding for which nobody was asked.
-    fn made_up(
-        kind: FindingKind,
-        solver: &str,
-        message: &str,
-        script: &msf_smt::smtlib::script::Script,
-    ) -> Found {
+    fn made_up(kind: FindingKind, solver: &str, message: &str, script: &Script) -> Found {
         let case = Case::open("seed".to_owned(), 1, script.clone());
         let finding = Finding::new(kind, solver, "is wrong", vec![message.to_owned()]);
         Found { case, testimonies: Vec::new(), finding }
@@ -152,9 +147,7 @@ impl Position {
 /// What a hunt has come to, and where it is: one that was stopped goes on from there.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct State {
-    /// What it has come to.
     pub tally: Tally,
-    /// Where it is.
     pub position: Position,
 }
 

@@ -85,18 +85,13 @@ impl Jury<'_> {
             it.timed.answer.is_solved() && !it.model_is_wrong() && it.crash().is_none()
         };
         let mut others = shown.testimonies().iter().filter(|it| it.symptom() != wrong.symptom());
-        Ok(
-            if said.symptom() == wrong.symptom()
-                && said.timed.answer.name() == wrong.timed.answer.name()
-            {
-                Conduct::WrongAlike
-            } else if is_sound(&said)
-                && !others.any(|it| is_sound(it) && it.answers != said.answers)
-            {
-                Conduct::Right
-            } else {
-                Conduct::Unclear
-            },
-        )
+        let has_same_answer = said.timed.answer.name() == wrong.timed.answer.name();
+        Ok(if said.symptom() == wrong.symptom() && has_same_answer {
+            Conduct::WrongAlike
+        } else if is_sound(&said) && !others.any(|it| is_sound(it) && it.answers != said.answers) {
+            Conduct::Right
+        } else {
+            Conduct::Unclear
+        })
     }
 }

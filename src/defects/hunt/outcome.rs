@@ -50,7 +50,6 @@ pub(crate) struct Outcome {
     /// Why it ended; none while it goes on, or if it failed.
     #[serde(default)]
     pub ended: Option<Ended>,
-    /// Where it is.
     #[serde(default)]
     pub position: Position,
     /// Elapsed seconds, of all processes that worked on it.
@@ -76,7 +75,6 @@ pub(crate) struct Seen {
     pub kind: FindingKind,
     /// The place that the message of a crash names; empty otherwise.
     pub place: String,
-    /// The seed's name.
     pub seed: String,
 }
 
@@ -106,7 +104,6 @@ pub(crate) struct Defect {
     pub because: String,
     /// The lines that prove it.
     pub evidence: Vec<String>,
-    /// The seed's name.
     pub seed: String,
     /// On which script of that seed it was first found.
     #[serde(rename = "instance")]
@@ -186,10 +183,7 @@ impl Outcome {
     /// How many findings there are of which nobody is wrong for certain, that are probably none of
     /// the others.
     pub(crate) fn other_findings(&self) -> usize {
-        self.defects
-            .iter()
-            .filter(|defect| defect.like.is_none() && !defect.kind.is_wrong())
-            .count()
+        self.defects.iter().filter(|it| it.like.is_none() && !it.kind.is_wrong()).count()
     }
 
     /// How many findings are probably the same as an earlier one.
@@ -208,70 +202,53 @@ impl Outcome {
 
     /// The table that is printed.
     pub(crate) fn text(&self) -> String {
-        let Tally {
-            scripts,
-            unsatisfied,
-            barren_seeds,
-            answers,
-            solver_seconds,
-            minimising_seconds,
-            ..
-        } = &self.tally;
-        let asked = counted(*scripts as usize, "script");
-        let mut text =
-            format!("{asked}, {:.1} s of solver CPU time\n", solver_seconds + minimising_seconds);
-        match unsatisfied {
-            0 => {}
-            1 => text += "1 script was not satisfied by its assignment and was skipped\n",
-            _ => {
-                let _ = writeln!(
-                    text,
-                    "{unsatisfied} scripts were not satisfied by their assignments and were \
-                     skipped"
-                );
-            }
-        }
-        if *barren_seeds > 0 {
-            let _ = writeln!(text, "{} gave no script", counted(*barren_seeds as usize, "seed"));
+        let tally = &self.tally;
+        let seconds = tally.solver_seconds + tally.minimising_seconds;
+        let scripts = counted(tally.scripts as usize, "script");
+        let mut text = format!("{scripts}, {seconds:.1} s of solver CPU time\n");
+        let _ = match tally.unsatisfied {
+            0 => Ok(()),
+            1 => writeln!(text, "1 script was not satisfied by its assignment and was skipped"),
+            many => writeln!(
+                text,
+                "{many} scripts were not satisfied by their assignments and were skipped"
+            ),
+        };
+        if tally.barren_seeds > 0 {
+            let _ =
+                writeln!(text, "{} gave no script", counted(tally.barren_seeds as usize, "seed"));
         }
         text += &self.left_out();
-        for (solver, counts) in answers {
+        for (solver, counts) in &tally.answers {
             let counts: Vec<String> =
                 counts.iter().map(|(answer, count)| format!("{count} {answer}")).collect();
             let _ = writeln!(text, "{solver}: {}", counts.join(", "));
         }
-        for (known, times) in &self.tally.known {
-            let _ = writeln!(
-                text,
-                "{} matched the known text {known:?}",
-                counted(*times as usize, "finding")
-            );
+        for (known, times) in &tally.known {
+            let findings = counted(*times as usize, "finding");
+            let _ = writeln!(text, "{findings} matched the known text {known:?}");
         }
-        let shown = self.tally.against_status.iter().take(SHOWN_AGAINST_STATUS);
+        let shown = tally.against_status.iter().take(SHOWN_AGAINST_STATUS);
         text.extend(shown.map(|line| format!("note: {line}\n")));
-        if let more @ 1.. = self.tally.against_status.len().saturating_sub(SHOWN_AGAINST_STATUS) {
-            let (answers, contradict) =
-                if more == 1 { ("answer", "contradicts") } else { ("answers", "contradict") };
-            let _ = writeln!(
-                text,
-                "note: {more} more {answers} {contradict} a :status; hunt.json has them"
-            );
+        if let more @ 1.. = tally.against_status.len().saturating_sub(SHOWN_AGAINST_STATUS) {
+            let words = if more == 1 { "answer contradicts" } else { "answers contradict" };
+            let _ = writeln!(text, "note: {more} more {words} a :status; hunt.json has them");
         }
-        if self.tally.excused > 0 {
-            let excused = counted(self.tally.excused as usize, "answer");
+        if tally.excused > 0 {
+            let excused = counted(tally.excused as usize, "answer");
             let _ = writeln!(text, "{excused} discarded: wrong only with the script's own options");
         }
-        if !self.tally.internal_errors.is_empty() {
-            let failed = counted(self.tally.internal_errors.len(), "internal error");
+        if !tally.internal_errors.is_empty() {
+            let failed = counted(tally.internal_errors.len(), "internal error");
             let _ = writeln!(
                 text,
                 "{failed} in mulstringfuzz: see internal-errors, and please report them"
             );
         }
         if self.defects.is_empty() {
-            return match self.tally.nothing_compared() {
+            return match tally.nothing_compared() {
                 Some(why) => text + &why + "\n",
-                None if self.tally.judged == 0 => {
+                None if tally.judged == 0 => {
                     text + "nothing was compared: no script got answers from enough solvers\n"
                 }
                 None => text + "no defects\n",

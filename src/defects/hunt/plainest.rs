@@ -97,30 +97,23 @@ mod tests {
             vec![Testimony::of(&three, &case.script, limit, &interrupt).expect("an answer")];
         let finding = findings(&case, &testimonies).remove(0);
         let found = Found { case, testimonies, finding };
-        let with = |none_crashes: bool| {
-            let [one, other] = ["z3@1 b=2", "cvc5@1"].map(crashing);
-            let none = if none_crashes {
-                crashing("z3@1")
-            } else {
-                Scripted::new("z3@1", |_| Answer::Unsat)
-            };
-            let (found, seconds) =
-                plainest(&found, &[&three, &one, &none, &other], (limit, limit * 9), &interrupt)
-                    .expect("a finding");
+        let ask = |found: &Found, provers: &[&dyn Prover], allowance| {
+            plainest(found, provers, (limit, allowance), &interrupt).expect("a finding")
+        };
+        let [none, one, other] = ["z3@1", "z3@1 b=2", "cvc5@1"].map(crashing);
+        let with = |none: &Scripted| {
+            let (found, seconds) = ask(&found, &[&three, &one, none, &other], limit * 9);
             (found.finding.solvers.join(","), found.testimonies.len(), seconds > 0.0)
         };
-        assert_eq!(with(true), ("z3@1".into(), 1, true));
-        assert_eq!(with(false), ("z3@1 b=2".into(), 1, true));
-        let none = crashing("z3@1");
-        let spent =
-            plainest(&found, &[&none], (limit, Duration::ZERO), &interrupt).expect("a finding");
-        assert_eq!(spent.0.finding, found.finding, "it would have to be asked twice");
-        let of_two = Found {
-            finding: Finding { kind: FindingKind::Disagreement, ..found.finding.clone() },
-            ..found.clone()
-        };
-        let (same, seconds) =
-            plainest(&of_two, &[&three], (limit, limit), &interrupt).expect("a finding");
+        assert_eq!(with(&none), ("z3@1".into(), 1, true));
+        assert_eq!(with(&Scripted::new("z3@1", |_| Answer::Unsat)), ("z3@1 b=2".into(), 1, true));
+
+        let (spent, _) = ask(&found, &[&none], Duration::ZERO);
+        assert_eq!(spent.finding, found.finding, "it would have to be asked twice");
+
+        let mut of_two = found.clone();
+        of_two.finding.kind = FindingKind::Disagreement;
+        let (same, seconds) = ask(&of_two, &[&three], limit);
         assert_eq!((same.finding, seconds), (of_two.finding, 0.0), "nobody is accused of it");
     }
 }

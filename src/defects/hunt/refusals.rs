@@ -26,11 +26,8 @@ impl Tally {
             let asked = self.asked_of(solver);
             asked >= LEAST && count as f64 > NEARLY_ALL * asked as f64
         };
-        self.refusals
-            .iter()
-            .filter(|(solver, refusals)| nearly_all(solver, refusals.count))
-            .map(|(solver, refusals)| self.line(solver, refusals))
-            .collect()
+        let refusing = self.refusals.iter().filter(|(solver, it)| nearly_all(solver, it.count));
+        refusing.map(|(solver, refusals)| self.line(solver, refusals)).collect()
     }
 
     /// Why nothing was compared, in the solvers' own words, if refusals are the reason; `None` if
@@ -39,12 +36,8 @@ impl Tally {
     pub(crate) fn nothing_compared(&self) -> Option<String> {
         let is_refused = self.scripts > 0 && self.refused as f64 > NEARLY_ALL * self.scripts as f64;
         (is_refused && self.judged == 0 && self.findings.is_empty()).then(|| {
-            let lines: Vec<String> = self
-                .refusals
-                .iter()
-                .map(|(solver, refusals)| self.line(solver, refusals))
-                .collect();
-            format!("nothing was compared: {}", lines.join("; "))
+            let lines = self.refusals.iter().map(|(solver, refusals)| self.line(solver, refusals));
+            format!("nothing was compared: {}", Vec::from_iter(lines).join("; "))
         })
     }
 

@@ -84,12 +84,9 @@ pub(super) fn markdown(
         page.push_str("## Answers\n\n");
     }
     push_answers(&mut page, shown.last_answers());
-    page.push_str("\n## How to reproduce\n\nSave the script as `instance.smt2`");
-    page.push_str(if assignment.is_empty() {
-        ".\n"
-    } else {
-        ", and the assignment as `assignment.smt2`.\n"
-    });
+    let beside =
+        if assignment.is_empty() { "" } else { ", and the assignment as `assignment.smt2`" };
+    let _ = writeln!(page, "\n## How to reproduce\n\nSave the script as `instance.smt2`{beside}.");
     if shown.is_once() {
         page.push_str("The finding did not reproduce. These are the original commands.\n");
     }
@@ -189,10 +186,8 @@ fn commands(kind: FindingKind, testimony: &Testimony, dialect: Dialect) -> Vec<S
 }
 
 fn worth(testimony: &Testimony) -> String {
-    let checked = match &testimony.own_check {
-        Some(answer) if answer.name() == "invalid-model" => "; its own check fails",
-        _ => "",
-    };
+    let fails = testimony.own_check.as_ref().is_some_and(|it| it.name() == "invalid-model");
+    let checked = if fails { "; its own check fails" } else { "" };
     let ours = match &testimony.verdict {
         ModelVerdict::None => "-",
         ModelVerdict::Satisfies => "holds",

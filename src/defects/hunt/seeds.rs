@@ -12,13 +12,10 @@ use msf_smt::smtlib::script::Script;
 
 /// The seeds that a hunt's scripts are made of.
 pub(crate) trait Seeds: Debug + Sync {
-    /// How many there are.
     fn count(&self) -> usize;
 
-    /// The name of one.
     fn name(&self, seed: usize) -> String;
 
-    /// The script of one.
     fn read(&self, seed: usize) -> Result<Script, Unusable>;
 }
 
@@ -70,13 +67,12 @@ impl<T> Prepared<T> {
         seed: usize,
         make: impl FnOnce(Script) -> Result<T, Unusable>,
     ) -> Result<Arc<T>, Unusable> {
-        let kept = || self.0.lock();
-        if let Some(known) = kept().get(&seed) {
+        if let Some(known) = self.0.lock().get(&seed) {
             return Ok(Arc::clone(known));
         }
         let made = Arc::new(make(seeds.read(seed)?)?);
         if seeds.count() <= FEW {
-            kept().insert(seed, Arc::clone(&made));
+            self.0.lock().insert(seed, Arc::clone(&made));
         }
         Ok(made)
     }

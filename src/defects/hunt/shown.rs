@@ -29,14 +29,8 @@ impl<'a> Shown<'a> {
     /// The finding on the script on which it was found.
     pub(crate) fn as_found(found: &'a Found, provers: &[&dyn Prover]) -> Self {
         let Found { case, testimonies, finding } = found.clone();
-        Shown {
-            found,
-            script: case.script,
-            testimonies,
-            finding,
-            witness: found.witness(provers),
-            denied: None,
-        }
+        let witness = found.witness(provers);
+        Shown { found, script: case.script, testimonies, finding, witness, denied: None }
     }
 
     /// Asks the solvers about `script`, and adds their CPU seconds to `seconds`. `None` if it is
@@ -66,21 +60,21 @@ impl<'a> Shown<'a> {
         for truth in truths {
             let (accusations, further) = check.accusations(script, truth, &testimonies)?;
             *seconds += further;
-            let mut findings: Vec<Finding> = accusations
-                .into_iter()
-                .filter(|it| it.alone.is_none())
-                .map(|it| it.finding)
-                .collect();
-            if let Some(find) = found.finding.kind.finder() {
-                findings = find(check, script, &testimonies, seconds)?;
-            }
-            let mut findings = findings.into_iter();
-            if let Some(finding) =
-                findings.find(|it| found.finding.is_like(it) && !crashed_once(it, &testimonies))
-            {
+            let findings = match found.finding.kind.finder() {
+                Some(find) => find(check, script, &testimonies, seconds)?,
+                None => accusations
+                    .into_iter()
+                    .filter(|it| it.alone.is_none())
+                    .map(|it| it.finding)
+                    .collect(),
+            };
+            let is_same =
+                |it: &Finding| found.finding.is_like(it) && !crashed_once(it, &testimonies);
+            if let Some(finding) = findings.into_iter().find(is_same) {
+                let script = script.clone();
                 return Ok(Some(Shown {
                     found,
-                    script: script.clone(),
+                    script,
                     testimonies,
                     finding,
                     witness,

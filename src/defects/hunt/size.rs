@@ -3,12 +3,10 @@
 use msf_smt::operator::storm::depth;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 
-/// The size of a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ScriptSize {
     /// Bytes of its text.
     pub bytes: usize,
-    /// Assertions.
     pub assertions: usize,
     /// The deepest nesting of connectives in an assertion; predicates have depth 0.
     pub depth: u32,
@@ -18,11 +16,8 @@ impl ScriptSize {
     /// The size of the script with this text; `None` if it is no script.
     pub(crate) fn of(text: &str) -> Option<ScriptSize> {
         let script = parse(text, "instance", &ParseOptions::default()).ok()?;
-        Some(ScriptSize {
-            bytes: text.len(),
-            assertions: script.assertions().count(),
-            depth: depth(&script),
-        })
+        let assertions = script.assertions().count();
+        Some(ScriptSize { bytes: text.len(), assertions, depth: depth(&script) })
     }
 }
 

@@ -236,17 +236,11 @@ mod tests {
             (small.script == *other, small.note)
         };
         let spent = Some(Duration::ZERO);
-        let note = |text: &str| Some(text.to_owned());
-        assert_eq!(
-            small(&original, &larger, spent),
-            (false, note("not reduced: the budget was used up"))
-        );
+        let unreduced = Some("not reduced: the budget was used up".to_owned());
+        assert_eq!(small(&original, &larger, spent), (false, unreduced));
         assert_eq!(small(&original, &larger, None), (false, None));
         assert_eq!(small(&larger, &original, None), (true, None));
-        assert!(
-            small(&larger, &original, spent)
-                .1
-                .is_some_and(|note| note.starts_with("only partly reduced"))
-        );
+        let (_, note) = small(&larger, &original, spent);
+        assert!(note.is_some_and(|note| note.starts_with("only partly reduced")));
     }
 }

@@ -23,11 +23,9 @@ use msf_support::random::{FuzzRng, chance, rng_for};
 /// A script to ask about.
 #[derive(Clone, Debug)]
 pub(crate) struct Case {
-    /// The seed's name.
     pub seed: String,
     /// Which script of the seed it is, from 1.
     pub number: u32,
-    /// The script.
     pub script: Script,
     /// An assignment that satisfies it by construction, if there is one.
     pub assignment: Option<Interpretation>,
@@ -108,10 +106,8 @@ impl Case {
 
 /// What makes scripts.
 pub(crate) trait Source: Sync {
-    /// How many seeds there are.
     fn seeds(&self) -> usize;
 
-    /// The name of a seed.
     fn name(&self, seed: usize) -> String;
 
     /// The scripts of a seed in a round; `None` if it gives none. Equal arguments give equal
@@ -165,10 +161,8 @@ impl Source for Themselves<'_> {
     }
 }
 
-/// How STORM is set.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct StormSettings {
-    /// The bounds of depth and assertions.
     pub bounds: Bounds,
     /// The part of the scripts that ask several times.
     pub incremental: f64,

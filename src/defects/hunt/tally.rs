@@ -21,7 +21,6 @@ const SHOWN_LEFT_OUT: usize = 8;
 /// How tables call the logic of a script that sets none.
 pub(super) const NO_LOGIC: &str = "none given";
 
-/// What a hunt came to.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Tally {
@@ -77,14 +76,12 @@ pub(crate) struct Tally {
 /// A script on which this program itself failed.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct InternalError {
-    /// The seed's name.
     pub seed: String,
     /// The script of that seed; 0 if it failed to make one.
     #[serde(rename = "instance")]
     pub script_number: u32,
     /// What the failure said, and where it was.
     pub message: String,
-    /// The script.
     pub script: String,
 }
 
@@ -94,7 +91,6 @@ impl InternalError {
         InternalError { seed, script_number: 0, message, script: String::new() }
     }
 
-    /// A failure on a case.
     pub(crate) fn on(case: &Case, message: String) -> Self {
         // This dialect spells everything.
         let script = case.script.to_text(Dialect::SmtLib26).unwrap_or_default();
@@ -109,11 +105,10 @@ impl Case {
         let differs =
             |each: &&Testimony| each.timed.answer.is_solved() && each.timed.answer.name() != status;
         let line = |each: &Testimony| {
+            let answer = each.timed.answer.name();
             format!(
-                "{} answers {} to {}, which says :status {status}",
-                each.solver,
-                each.timed.answer.name(),
-                self.seed
+                "{} answers {answer} to {}, which says :status {status}",
+                each.solver, self.seed
             )
         };
         testimonies.iter().filter(differs).map(line).collect()
@@ -208,11 +203,8 @@ impl Tally {
     fn count_logic(&mut self, case: &Case, heard: &Heard) {
         let taking = heard.testimonies.iter().filter(|each| !each.timed.answer.is_refusal());
         let names: Vec<String> = taking.map(|each| each.solver.clone()).collect();
-        let logic = case
-            .script
-            .logic()
-            .map_or_else(|| NO_LOGIC.to_owned(), |logic| logic.as_str().to_owned());
-        let by_solver = self.logics.entry(logic).or_default();
+        let logic = case.script.logic().map_or(NO_LOGIC, |logic| logic.as_str());
+        let by_solver = self.logics.entry(logic.to_owned()).or_default();
         for program in programs(&names) {
             *by_solver.entry(program).or_default() += 1;
         }

@@ -19,6 +19,9 @@ fn refuted(text: &str, word: &str) -> Answer {
     if text.contains(word) { Answer::Unsat } else { Answer::Unknown(String::new()) }
 }
 
+const ALLERGIC: Scripted = Scripted::new("allergic", |it| refuted(it, "str.contains")).taking(0.5);
+const QUIET: Scripted = Scripted::new("quiet", |_| Answer::Unknown(String::new())).taking(0.5);
+
 fn parsed(text: &str) -> Vec<(String, Script)> {
     vec![("seed".to_owned(), Script::read(text))]
 }
@@ -85,8 +88,8 @@ impl Keeper for List {
         _: Option<Duration>,
     ) -> anyhow::Result<()> {
         self.kept.push(found);
-        if let Some((_, interrupt)) =
-            self.stop.as_ref().filter(|(after, _)| self.kept.len() >= *after)
+        if let Some((after, interrupt)) = &self.stop
+            && self.kept.len() >= *after
         {
             interrupt.set();
         }
@@ -136,8 +139,7 @@ fn a_budget_binds_asking_and_minimising() {
 
     // Half a second an answer: eight answers are four seconds, and no group of scripts is asked
     // about beyond them.
-    let quiet = Scripted::new("quiet", |text| refuted(text, "nothing at all")).taking(0.5);
-    let (tally, _) = run_by(&plan, &storm(1), &[&quiet]);
+    let (tally, _) = run_by(&plan, &storm(1), &[&QUIET]);
     assert_eq!((tally.scripts, tally.solver_seconds), (8, 4.0));
     // Each finding takes a second more.
     let allergic = Scripted::new("allergic", |text| refuted(text, "(")).taking(0.5);
@@ -148,11 +150,9 @@ fn a_budget_binds_asking_and_minimising() {
 
 #[test]
 fn minimising_gets_what_is_left_and_waits_little_longer_than_for_the_finding() {
-    let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
-    let (_, found) = run(&storm(5), &[&allergic], 60, 1);
-    let first = found.first().expect("a finding");
+    let first = &first_found(&ALLERGIC, 0.5, |_| true);
     let kept =
-        |limit, left| KeptFinding::of(first, &[&allergic], limit, left).expect("it can be kept");
+        |limit, left| KeptFinding::of(first, &[&ALLERGIC], limit, left).expect("it can be kept");
     let nothing = kept(Duration::from_secs(1), Some(Duration::ZERO));
     assert!(nothing.is_spent());
     let small = shrunk(&first.case.script, &nothing, Dialect::SmtLib26, &Interrupt::new())
@@ -166,9 +166,8 @@ fn minimising_gets_what_is_left_and_waits_little_longer_than_for_the_finding() {
 
 #[test]
 fn a_hunt_does_not_depend_on_the_number_of_threads() {
-    let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
     let texts = |jobs| {
-        let (_, found) = run(&storm(3), &[&allergic], 60, jobs);
+        let (_, found) = run(&storm(3), &[&ALLERGIC], 60, jobs);
         found.iter().map(|each| each.case.script.to_text(Dialect::SmtLib26)).collect::<Vec<_>>()
     };
     assert_eq!(texts(1), texts(4));
@@ -198,11 +197,9 @@ fn later_steps_are_asked_about_while_one_script_waits() {
 
 #[test]
 fn a_finding_shrinks_under_its_truth() {
-    let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
-    let (_, found) = run(&storm(5), &[&allergic], 60, 1);
-    let first = found.first().expect("a finding");
+    let first = &first_found(&ALLERGIC, 0.5, |_| true);
     let kept =
-        KeptFinding::of(first, &[&allergic], Duration::from_secs(1), None).expect("it can be kept");
+        KeptFinding::of(first, &[&ALLERGIC], Duration::from_secs(1), None).expect("it can be kept");
     let reduction = shrunk(&first.case.script, &kept, Dialect::SmtLib26, &Interrupt::new())
         .expect("no solver runs");
     let script = reduction.expect("the instance shows it").script;
@@ -215,22 +212,13 @@ fn a_finding_shrinks_under_its_truth() {
 
 #[test]
 fn a_storm_ends_when_its_seeds_have_had_their_scripts() {
-    let (tally, _) = run(
-        &storm(7),
-        &[&Scripted::new("quiet", |text| refuted(text, "nothing at all")).taking(0.5)],
-        100_000,
-        2,
-    );
+    let (tally, _) = run(&storm(7), &[&QUIET], 100_000, 2);
     assert_eq!(tally.scripts, 300, "NM of a small pool");
 }
 
 #[test]
 fn seeds_themselves_are_asked_about_once() {
-    let (one, other) = (
-        Scripted::new("one", |text| refuted(text, "str.contains")).taking(0.5),
-        Scripted::new("other", |text| refuted(text, "nothing")).taking(0.5),
-    );
-    let (tally, found) = run(&Themselves(&seeds()), &[&one, &other], 100, 1);
+    let (tally, found) = run(&Themselves(&seeds()), &[&ALLERGIC, &QUIET], 100, 1);
     assert_eq!((tally.scripts, found.len()), (1, 0), "unsat against unknown is no contradiction");
 }
 
@@ -254,11 +242,7 @@ fn nobody_is_accused_of_giving_up_as_the_script_itself_told_it_to() {
         let (tally, found) = run(&Themselves(&bit_vectors(option, question)), &[&solver], 10, 1);
         assert!(found.is_empty(), "{question}: {:?}", found[0].finding);
         assert_eq!((tally.scripts, tally.excused), (1, 1));
-        assert_eq!(
-            tally.answers["obedient"].get("unknown"),
-            Some(&1),
-            "it was asked as the script is"
-        );
+        assert_eq!(tally.answers["obedient"]["unknown"], 1, "it was asked as the script is");
     }
     // Limits are part of the test, and excused. A theory that is switched off is switched on.
     for option in [
@@ -270,21 +254,13 @@ fn nobody_is_accused_of_giving_up_as_the_script_itself_told_it_to() {
     ] {
         let seeds = bit_vectors(&format!("(set-option {option})\n"), "(check-sat)");
         let never = Scripted::new("never", |text| {
-            if text.contains("set-option :r")
-                || text.contains("set-option :smt")
-                || text.contains(":tlimit")
-            {
-                Answer::Unknown(String::new())
-            } else {
-                Answer::Sat
-            }
+            let is_told =
+                ["set-option :r", "set-option :smt", ":tlimit"].iter().any(|it| text.contains(it));
+            if is_told { Answer::Unknown(String::new()) } else { Answer::Sat }
         });
         let (tally, found) = run(&Themselves(&seeds), &[&never], 10, 1);
-        assert_eq!(
-            (found.len(), tally.excused),
-            (0, u64::from(!option.contains("solver"))),
-            "{option}"
-        );
+        let excused = u64::from(!option.contains("solver"));
+        assert_eq!((found.len(), tally.excused), (0, excused), "{option}");
     }
 }
 
@@ -336,8 +312,7 @@ fn an_answer_against_the_status_of_a_seed_is_mentioned_and_accuses_nobody() {
 
 #[test]
 fn a_hunt_that_is_stopped_at_any_finding_goes_on_as_if_it_had_not_been() {
-    let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
-    let (whole, found) = run(&storm(3), &[&allergic], 60, 3);
+    let (whole, found) = run(&storm(3), &[&ALLERGIC], 60, 3);
     let text = |found: &Found| found.case.script.print();
     let texts = |found: &[Found]| found.iter().map(text).collect::<Vec<_>>();
     let pool = threads(3);
@@ -348,16 +323,10 @@ fn a_hunt_that_is_stopped_at_any_finding_goes_on_as_if_it_had_not_been() {
         // Once at each finding, then after two, so that it gets on.
         let stop = Some((1 + stops % 2, interrupt.clone()));
         let mut list = List { stop, ..List::default() };
-        let ended = hunt(
-            &storm(3),
-            &[&allergic],
-            &plan,
-            &Screening::Off,
-            &mut list,
-            &mut state,
-            &interrupt,
-        )
-        .expect("no solver runs");
+        let source = storm(3);
+        let ended =
+            hunt(&source, &[&ALLERGIC], &plan, &Screening::Off, &mut list, &mut state, &interrupt)
+                .expect("no solver runs");
         list.kept.truncate(list.counted);
         counted.append(&mut list.kept);
         if ended != Ended::Interrupted {
@@ -391,10 +360,8 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
     let says_sat = Scripted::new("says sat", |_| Answer::Sat);
     let (tally, _) = run(&Themselves(&seeds), &[&says_sat], 100, 2);
     assert_eq!((tally.scripts, tally.unreadable_seeds, tally.barren_seeds), (10, 10, 0));
-    assert_eq!(
-        (tally.left_out.len(), tally.left_out[1].as_str()),
-        (8, "2.smt2: the file is empty")
-    );
+    assert_eq!(tally.left_out.len(), 8);
+    assert_eq!(tally.left_out[1], "2.smt2: the file is empty");
     assert!(tally.reasons().ends_with("  and 2 more\n"), "{}", tally.reasons());
     let pool = threads(1);
     let order: Vec<usize> = (0..20).rev().collect();
@@ -417,9 +384,8 @@ fn least_by_bounds(found: &Found, solver: &dyn Prover) -> Script {
 
 #[test]
 fn the_least_bounds_that_show_a_defect_are_those_of_what_shows_it() {
-    let allergic = Scripted::new("allergic", |text| refuted(text, "str.contains")).taking(0.5);
-    let found = first_found(&allergic, 0.0, |script| script.assertions().count() > 5);
-    let least = least_by_bounds(&found, &allergic);
+    let found = first_found(&ALLERGIC, 0.0, |script| script.assertions().count() > 5);
+    let least = least_by_bounds(&found, &ALLERGIC);
     assert_eq!(least.assertions().count(), 1);
     assert!(depth(&least) <= 1, "an atom, or its negation");
     assert!(least.print().contains("str.contains"));

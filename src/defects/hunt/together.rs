@@ -25,16 +25,13 @@ pub(super) fn agreed(
 ) -> Result<(Vec<Option<Heard>>, f64), OracleError> {
     let scripts: Vec<&_> = cases.iter().map(|case| &case.script).collect();
     let mut all = Vec::with_capacity(provers.len());
-    let mut seconds = 0.0;
     for prover in provers {
-        let together = prover.ask_together(&scripts, limit, interrupt)?;
-        seconds += together.seconds;
-        all.push(together);
+        all.push(prover.ask_together(&scripts, limit, interrupt)?);
     }
+    let seconds = all.iter().fold(0.0, |sum, each| sum + each.seconds);
     let heard = (0..cases.len()).map(|place| {
-        let answers: Option<Vec<&Answer>> =
-            all.iter().map(|each| each.answers[place].as_ref()).collect();
-        let answers = answers?;
+        let answers: Vec<&Answer> =
+            all.iter().map(|each| each.answers[place].as_ref()).collect::<Option<_>>()?;
         if answers.contains(&&Answer::Sat) && answers.contains(&&Answer::Unsat) {
             return None;
         }

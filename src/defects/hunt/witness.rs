@@ -50,13 +50,8 @@ impl Witness {
         let declarations: Vec<Declaration> = script.declarations().cloned().collect();
         let unknown: Vec<&Declaration> =
             declarations.iter().filter(|each| !self.declarations.contains(each)).collect();
-        let satisfied = |interpretation: &Interpretation| {
-            worth(script, interpretation, Limits::SMALL) == ModelVerdict::Satisfies
-        };
-        if unknown.is_empty() {
-            return satisfied(&self.interpretation)
-                .then(|| Witness { interpretation: self.interpretation.clone(), declarations });
-        }
+        let satisfied =
+            |it: &Interpretation| worth(script, it, Limits::SMALL) == ModelVerdict::Satisfies;
         let choices: Vec<Vec<Choice>> =
             unknown.iter().map(|declaration| self.choices(declaration)).collect();
         if choices.iter().any(Vec::is_empty) {

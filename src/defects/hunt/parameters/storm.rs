@@ -31,7 +31,6 @@ pub(crate) struct StormParameters {
 }
 
 impl StormParameters {
-    /// The bounds.
     pub(crate) fn bounds(&self) -> Bounds {
         Bounds { depth: self.depth, assertions: self.assertions }
     }

@@ -31,11 +31,8 @@ impl Shown<'_> {
         provers: &[&'p dyn Prover],
     ) -> Option<(&'p dyn Prover, &Testimony)> {
         let name = self.finding.solvers.first()?;
-        provers
-            .iter()
-            .copied()
-            .find(|it| it.name() == name)
-            .zip(self.testimonies.iter().find(|it| it.solver == *name))
+        let prover = provers.iter().copied().find(|it| it.name() == name)?;
+        Some((prover, self.testimonies.iter().find(|it| it.solver == *name)?))
     }
 
     /// The script as the solver that is wrong was given it, so that the file shows the defect by
@@ -71,7 +68,6 @@ impl Shown<'_> {
         }
     }
 
-    /// The report.
     pub(super) fn page(
         &self,
         provers: &[&dyn Prover],
@@ -98,12 +94,8 @@ impl Shown<'_> {
             }
         }
         for (text, solvers) in others {
-            let _ = write!(
-                page,
-                "\nThe same script for {}:\n\n{}",
-                plain(&solvers.join(", ")),
-                fenced("smt2", &text)
-            );
+            let solvers = plain(&solvers.join(", "));
+            let _ = write!(page, "\nThe same script for {solvers}:\n\n{}", fenced("smt2", &text));
         }
         Ok(page)
     }
@@ -117,12 +109,8 @@ impl Shown<'_> {
 
     /// A paragraph on whether the solver does the same in its safe mode; empty if it has none.
     pub(super) fn in_safe_mode(&self, check: AnswerCheck<'_>) -> Result<String, OracleError> {
-        let Some((safe, usual)) = self
-            .guilty(check.provers)
-            .and_then(|(prover, said)| Some((prover.in_safe_mode()?, said)))
-        else {
-            return Ok(String::new());
-        };
+        let Some((prover, usual)) = self.guilty(check.provers) else { return Ok(String::new()) };
+        let Some(safe) = prover.in_safe_mode() else { return Ok(String::new()) };
         let said = Testimony::of(safe.as_ref(), &self.script, check.limit, check.interrupt)?;
         let not = if said.symptom() == usual.symptom() { "" } else { "not " };
         Ok(format!("\nIt was {not}confirmed in safe mode:\n\n{}", fenced("sh", &said.command)))
@@ -136,32 +124,28 @@ fn as_given(
     testimony: &Testimony,
 ) -> Result<String, PrintError> {
     let script = testimony.form.of(script);
-    written(
-        prover.adapted(&script).as_ref().unwrap_or(&script),
-        prover.dialect(),
-        Some(prover.name()),
-    )
+    let adapted = prover.adapted(&script);
+    written(adapted.as_ref().unwrap_or(&script), prover.dialect(), Some(prover.name()))
 }
 
 /// The text has the tactic of `solver`, and names its dialect where a reader would take its
 /// literals for those of another.
 fn written(script: &Script, dialect: Dialect, solver: Option<&str>) -> Result<String, PrintError> {
-    let (text, solver) =
-        (script.to_text(dialect)?, solver.and_then(|it| SolverSpec::parse(it).ok()));
+    let text = script.to_text(dialect)?;
+    let solver = solver.and_then(|it| SolverSpec::parse(it).ok());
     let text = tactic::asked(&text, solver.as_ref().and_then(SolverSpec::tactic)).into_owned();
     if !text.contains('\\') || detect(&text) == dialect {
         return Ok(text);
     }
-    Ok(format!(
-        "(set-info :smt-lib-version {})\n{text}",
-        dialect.name().trim_start_matches("smtlib-")
-    ))
+    let version = dialect.name().trim_start_matches("smtlib-");
+    Ok(format!("(set-info :smt-lib-version {version})\n{text}"))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use msf_smt::smtlib::parser::{ParseOptions, parse};
+    use msf_smt::smtlib::script::Command;
 
     #[test]
     fn a_script_is_read_again_as_its_solver_reads_it() {
@@ -172,9 +156,7 @@ mod tests {
             let script = read(&text, Some(Dialect::SmtLib26));
             for dialect in [Dialect::SmtLib25, Dialect::SmtLib26] {
                 let mut again = read(&written(&script, dialect, None).expect("it prints"), None);
-                again.commands.retain(|command| {
-                    !matches!(command, msf_smt::smtlib::script::Command::Other(_))
-                });
+                again.commands.retain(|command| !matches!(command, Command::Other(_)));
                 assert_eq!(again, script, "{literal}, {dialect}");
             }
         }
