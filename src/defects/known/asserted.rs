@@ -139,36 +139,21 @@ mod tests {
     #[test]
     fn it_occurs_where_all_parts_are_asserted_of_the_same_terms() {
         let occurs = |assertions: &str| pattern(BOTH).occurs(&script(assertions));
-        assert!(
-            occurs("(assert (str.contains a \"a\"))(assert (> (str.to_int a) 5))"),
-            "in any order"
-        );
-        assert!(
-            occurs("(assert (and (str.contains a \"a\") (and (= a b) (> (str.to_int a) 5))))"),
-            "in conjunctions"
-        );
-        assert!(
-            !occurs("(assert (str.contains b \"a\"))(assert (> (str.to_int a) 5))"),
-            "of another variable"
-        );
-        assert!(
-            !occurs("(assert (str.contains a \"a\"))(assert (not (> (str.to_int a) 5)))"),
-            "not asserted"
-        );
-        assert!(!occurs("(assert (> (str.to_int a) 5))"), "one of them");
+
+        let above = "(> (str.to_int a) 5)";
+        let has = "(str.contains a \"a\")";
+        assert!(occurs(&format!("(assert {has})(assert {above})")), "in any order");
+        assert!(occurs(&format!("(assert (and {has} (and (= a b) {above})))")), "in conjunctions");
+        assert!(!occurs(&format!("(assert (str.contains b \"a\"))(assert {above})")), "not of a");
+        assert!(!occurs(&format!("(assert {has})(assert (not {above}))")), "not asserted");
+        assert!(!occurs(&format!("(assert {above})")), "one of them");
         // The first `>` fits, but not with what else there is: the second does.
-        assert!(occurs(
-            "(assert (> (str.to_int b) 5))(assert (> (str.to_int a) 5))\
-             (assert (str.contains a \"a\"))"
-        ));
+        assert!(occurs(&format!("(assert (> (str.to_int b) 5))(assert {above})(assert {has})")));
         let twice = pattern(
             "(define-fun f ((s String) (t String)) Bool (! (and (str.< s t) (str.< t s)) \
              :assertions))",
         );
-        assert!(
-            !twice.occurs(&script("(assert (str.< a a))")),
-            "each part is an assertion of its own"
-        );
+        assert!(!twice.occurs(&script("(assert (str.< a a))")), "each part needs its own");
     }
 
     #[test]
@@ -186,10 +171,8 @@ mod tests {
         let nested = (0..5_000).fold("(str.contains a \"a\")".to_owned(), |inner, n| {
             format!("(and (= b \"{n}\") {inner})")
         });
-        assert!(
-            pattern(BOTH)
-                .occurs(&script(&format!("(assert (> (str.to_int a) 5))(assert {nested})")))
-        );
+        let deep = script(&format!("(assert (> (str.to_int a) 5))(assert {nested})"));
+        assert!(pattern(BOTH).occurs(&deep));
     }
 
     #[test]
@@ -226,10 +209,8 @@ mod tests {
             "my.smt2: the pattern f is an assertion pattern (:assertions): expected a predicate \
              with arguments, or `and` of such"
         );
-        assert!(
-            error("(define-fun f ((s String)) String (! (str.++ s s) :assertions))")
-                .contains("predicate")
-        );
+        let no_predicate = "(define-fun f ((s String)) String (! (str.++ s s) :assertions))";
+        assert!(error(no_predicate).contains("predicate"));
     }
 
     #[test]

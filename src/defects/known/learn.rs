@@ -41,7 +41,6 @@ const CONNECTIVES: [&str; 6] = ["not", "and", "or", "=>", "xor", "ite"];
 /// Applications that are tried in a core, the smallest first: a reduced core has few.
 const MOST_APPLICATIONS: usize = 12;
 
-/// What was learned from a core.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Lesson {
     /// The pattern that proved itself; none if none did.
@@ -53,7 +52,6 @@ pub(crate) struct Lesson {
 /// A pattern, and how it did on fresh scripts that contain it.
 #[derive(Clone, Debug)]
 pub(crate) struct Trial {
-    /// The pattern.
     pub pattern: Pattern,
     /// Scripts on which the target is slow.
     pub slow: u32,

@@ -11,9 +11,7 @@ use msf_solvers::solver::process::Interrupt;
 /// defects always ends at the simpler one.
 #[derive(Clone, Copy)]
 pub(crate) struct Modulo<'a> {
-    /// The property.
     pub property: &'a dyn Property,
-    /// What is known.
     pub known: &'a [Pattern],
 }
 
@@ -93,9 +91,8 @@ mod tests {
         let script = Script::read(text);
         let known = read(KNOWN, "known").expect("patterns");
         let judge = |script: &Script| {
-            Modulo { property: &Hasty::default(), known: &known }
-                .judge(script, Rigour::Look, &Interrupt::new())
-                .expect("no solver")
+            let modulo = Modulo { property: &Hasty::default(), known: &known };
+            modulo.judge(script, Rigour::Look, &Interrupt::new()).expect("no solver")
         };
         assert_eq!(judge(&script), Judgement::Fails);
         let (without, replaced) = neutralised(&script, &known, Numbers::Same).expect("both occur");

@@ -53,7 +53,6 @@ pub(crate) enum Numbers {
 /// An application with places. Where the same place stands twice, the same term stands twice.
 #[derive(Clone, Debug)]
 pub(crate) struct Pattern {
-    /// What it is called.
     pub name: Symbol,
     /// The places by name; in `terms` they are bound variables, which have their sorts.
     pub(super) places: Vec<(Symbol, PlaceholderKind)>,
@@ -285,21 +284,15 @@ mod tests {
         assert!(occurs("(assert (= 1 (str.len (str.substr \"x\" (+ b 1) b))))"));
         assert!(!occurs("(assert (= a (str.substr a 2 b)))"), "a literal");
         assert!(!occurs("(assert (= a (str.at a b)))"));
-        assert!(
-            !occurs("(assert (forall ((i Int)) (= a (str.substr a i 1))))"),
-            "it would need the bound variable"
-        );
+        let bound = "(assert (forall ((i Int)) (= a (str.substr a i 1))))";
+        assert!(!occurs(bound), "it would need the bound variable");
     }
 
     #[test]
     fn an_equation_occurs_whichever_way_round_it_is_written() {
         let twice = pattern("(define-fun twice ((s String)) Bool (= (str.to_int (str.++ s s)) 1))");
-        let occurs = |atom: &str| {
-            twice.occurs(&script(&format!(
-                "(assert {})",
-                atom.replace('T', "(str.to_int (str.++ a a))")
-            )))
-        };
+        let twice_in = |atom: &str| atom.replace('T', "(str.to_int (str.++ a a))");
+        let occurs = |atom: &str| twice.occurs(&script(&format!("(assert {})", twice_in(atom))));
         assert!(occurs("(= T 1)") && occurs("(= 1 T)") && occurs("(= b 1 T)"));
         assert!(!occurs("(= T 2)") && !occurs("(distinct 1 T)") && !occurs("(= T T)"));
     }
@@ -309,22 +302,15 @@ mod tests {
         let around = pattern("(define-fun around ((s String)) String (str.++ s \"-\" s))");
         let occurs = |term: &str| around.occurs(&script(&format!("(assert (= \"x\" {term}))")));
         assert!(occurs("(str.++ (str.++ a \"-\") a)") && occurs("(str.++ a (str.++ \"-\" a))"));
-        assert!(
-            occurs("(str.++ (str.++ a a) \"-\" (str.++ a a))"),
-            "a place takes a concatenation"
-        );
+        assert!(occurs("(str.++ (str.++ a a) \"-\" (str.++ a a))"), "a place takes several pieces");
         assert!(!occurs("(str.++ (str.++ \"-\" a) a)"), "in another order");
-        assert!(
-            !occurs("(str.++ a \"-\")") && !occurs("(str.++ (str.++ a \"-\") (str.++ a a))"),
-            "fewer or more pieces"
-        );
+        assert!(!occurs("(str.++ a \"-\")"), "fewer pieces");
+        assert!(!occurs("(str.++ (str.++ a \"-\") (str.++ a a))"), "more pieces");
         let five = pattern("(define-fun five ((s String)) String (str.++ s s s s s))");
         assert!(five.occurs(&script("(assert (= a (str.++ a (str.++ a a a a))))")));
         let difference = pattern("(define-fun f ((n Int)) Int (- n 1 n))");
-        assert!(
-            !difference.occurs(&script("(assert (= 0 (- b (- 1 b))))")),
-            "brackets matter to other operators"
-        );
+        let nested = script("(assert (= 0 (- b (- 1 b))))");
+        assert!(!difference.occurs(&nested), "brackets matter to other operators");
     }
 
     fn is_resembled(pattern: &Pattern, script: &Script) -> bool {
@@ -337,10 +323,8 @@ mod tests {
             pattern("(define-fun long ((s String)) Bool (str.prefixof \"aaaa\" (str.++ s s)))");
         let other = script("(assert (str.prefixof \"b\" (str.++ a a)))");
         assert!(!long.occurs(&other) && is_resembled(&long, &other));
-        assert!(
-            !is_resembled(&long, &script("(assert (str.prefixof a (str.++ a a)))")),
-            "no literal"
-        );
+        let without_literal = script("(assert (str.prefixof a (str.++ a a)))");
+        assert!(!is_resembled(&long, &without_literal));
     }
 
     #[test]

@@ -54,16 +54,16 @@ impl Sampler {
         let mut variables = Variables::default();
         let mut scope = Scope::default();
         for sort in self.beside(rng) {
-            let variable = variables.fresh(&mut script.terms, sort);
+            let variable = add_variable(&mut variables, &mut script.terms, sort);
             scope.add(variable, sort);
         }
-        let beside = variables.all.len();
+        let beside = variables.len();
         let instance = self.instance(pattern, &mut script.terms, &mut variables, rng)?;
         let sort = script.terms.sort(instance);
         let roots = if pattern.asserted {
             let mut roots = parts(&script.terms, instance);
             // Scripts that assert this assert something else of the same variables, too.
-            let about = pick(rng, &variables.all[beside..]).map(|&(.., variable)| variable);
+            let about = pick(rng, &variables[beside..]).map(|&(.., variable)| variable);
             let other = about.map(|variable| {
                 self.grammar.assertion_using(&mut script.terms, &scope, variable, rng)
             });
@@ -73,25 +73,19 @@ impl Sampler {
             vec![negated_at_times(&mut script.terms, instance, rng)]
         } else {
             let stand_in = script.terms.constant(Symbol::new("instance"), sort);
-            let root = if let Some(root) =
-                self.grammar.assertion_using(&mut script.terms, &scope, stand_in, rng)
-            {
-                root
-            } else {
-                let other = variables.fresh(&mut script.terms, sort);
-                script.terms.applied("=", &[stand_in, other])?
-            };
+            let using = self.grammar.assertion_using(&mut script.terms, &scope, stand_in, rng);
+            let root = using.or_else(|| {
+                let other = add_variable(&mut variables, &mut script.terms, sort);
+                script.terms.applied("=", &[stand_in, other])
+            })?;
             vec![script.terms.substitute(root, |_, term| (term == stand_in).then_some(instance))]
         };
         let mut used = vec![false; script.terms.len()];
         script.terms.mark_used(roots.iter().copied(), &mut used);
-        for (name, sort, term) in variables.all {
+        for (name, sort, term) in variables {
             if used[term.0 as usize] {
-                script.commands.push(Command::Declare(Declaration {
-                    name,
-                    parameters: Vec::new(),
-                    sort,
-                }));
+                let declaration = Declaration { name, parameters: Vec::new(), sort };
+                script.commands.push(Command::Declare(declaration));
             }
         }
         script.commands.extend(roots.into_iter().map(Command::Assert));
@@ -142,7 +136,7 @@ impl Sampler {
             let filling = match with_literal.then(|| self.literal(terms, sort, rng)).flatten() {
                 Some(literal) => literal,
                 None if place == PlaceholderKind::Literal => return None,
-                None => variables.fresh(terms, sort),
+                None => add_variable(variables, terms, sort),
             };
             fillings.push((name, filling));
         }
@@ -160,18 +154,13 @@ fn negated_at_times(terms: &mut Terms, instance: TermId, rng: &mut FuzzRng) -> T
 }
 
 /// The variables of a fresh script.
-#[derive(Default)]
-struct Variables {
-    all: Vec<(Symbol, Sort, TermId)>,
-}
+type Variables = Vec<(Symbol, Sort, TermId)>;
 
-impl Variables {
-    fn fresh(&mut self, terms: &mut Terms, sort: Sort) -> TermId {
-        let name = Symbol::new(&format!("var{}", self.all.len()));
-        let term = terms.constant(name, sort);
-        self.all.push((name, sort, term));
-        term
-    }
+fn add_variable(variables: &mut Variables, terms: &mut Terms, sort: Sort) -> TermId {
+    let name = Symbol::new(&format!("var{}", variables.len()));
+    let term = terms.constant(name, sort);
+    variables.push((name, sort, term));
+    term
 }
 
 #[cfg(test)]
@@ -201,11 +190,7 @@ mod tests {
     fn no_variable_stands_for_a_regular_expression() {
         let made = scripts("(define-fun f ((s String) (r RegLan)) Bool (str.in_re s r))");
         assert_eq!(made.len(), 40);
-        assert!(
-            made.iter()
-                .flat_map(Script::declarations)
-                .all(|declared| declared.sort != Sort::REGLAN)
-        );
+        assert!(made.iter().flat_map(Script::declarations).all(|it| it.sort != Sort::REGLAN));
     }
 
     #[test]

@@ -93,13 +93,12 @@ fn annotated(terms: &mut Terms, term: TermId, attribute: &str) -> TermId {
 pub(crate) fn read(text: &str, file: &str) -> anyhow::Result<Vec<Pattern>> {
     let options = ParseOptions { dialect: Some(Dialect::SmtLib26) };
     let script = parser::parse(text, file, &options)?;
-    let definitions = script.commands.iter().filter_map(|command| match command {
-        Command::Define(definition) => Some(definition),
-        _ => None,
-    });
-    let patterns: Vec<Pattern> = definitions
-        .map(|definition| pattern(definition, &script.terms, file))
-        .collect::<Result<_, _>>()?;
+    let mut patterns = Vec::new();
+    for command in &script.commands {
+        if let Command::Define(definition) = command {
+            patterns.push(pattern(definition, &script.terms, file)?);
+        }
+    }
     ensure!(
         !patterns.is_empty(),
         "{file} holds no pattern: expected (define-fun NAME ((PLACE SORT) …) SORT APPLICATION)"

@@ -42,17 +42,13 @@ mod tests {
     fn a_script_occurs_where_all_of_it_is_asserted() {
         let both = "(assert (str.prefixof s \"a\"))(assert (str.contains t s))";
         let pattern = of_whole(&script(both), "both").expect("a pattern");
-        assert!(pattern.occurs(&script(
-            "(assert p)(assert (str.contains s t))(assert (str.prefixof t \"a\"))"
-        )));
-        assert!(!pattern.occurs(&script("(assert (str.contains t s))")));
-        assert!(
-            of_whole(&script("(assert (str.contains t s))"), "one")
-                .is_some_and(|one| one.occurs(&script(both)))
-        );
-        assert!(
-            of_whole(&script("(assert p)"), "everything").is_none()
-                && of_whole(&script(""), "nothing").is_none()
-        );
+        let renamed = "(assert p)(assert (str.contains s t))(assert (str.prefixof t \"a\"))";
+        assert!(pattern.occurs(&script(renamed)));
+
+        let one = script("(assert (str.contains t s))");
+        assert!(!pattern.occurs(&one));
+        assert!(of_whole(&one, "one").is_some_and(|one| one.occurs(&script(both))));
+        assert!(of_whole(&script("(assert p)"), "everything").is_none());
+        assert!(of_whole(&script(""), "nothing").is_none());
     }
 }

@@ -74,10 +74,8 @@ mod tests {
         };
         assert!(remainder.occurs(&at(8)) && remainder.occurs(&at(20)));
         assert!(!remainder.occurs(&at(7)), "narrower");
-        assert!(
-            !remainder.occurs(&script(8, "(= v (bvsmod v ((_ zero_extend 4) w)))")),
-            "another operator"
-        );
+        let other_operator = script(8, "(= v (bvsmod v ((_ zero_extend 4) w)))");
+        assert!(!remainder.occurs(&other_operator));
         let exact = pattern(&REMAINDER.replace(":or-wider", ":named x"));
         assert!(!exact.occurs(&at(20)));
     }

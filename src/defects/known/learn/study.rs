@@ -96,14 +96,8 @@ impl Study<'_, '_> {
                 *kind = PlaceholderKind::Any;
             }
         }
-        Ok(Pattern {
-            name,
-            places: draft.places,
-            terms: draft.terms,
-            root,
-            wider: false,
-            asserted: false,
-        })
+        let Draft { places, terms, .. } = draft;
+        Ok(Pattern { name, places, terms, root, wider: false, asserted: false })
     }
 
     /// Puts variables into all places that take one each, if the target is slow on that, too.
@@ -240,12 +234,9 @@ enum Spot {
     Everywhere(TermId),
 }
 
-/// What is put into a place.
 #[derive(Clone, Copy)]
 enum Filling {
-    /// A fresh variable.
     Variable,
-    /// A random literal.
     Literal,
 }
 
@@ -258,7 +249,6 @@ fn replaced(terms: &mut Terms, root: TermId, path: &[usize], new: TermId) -> Ter
 }
 
 impl Draft {
-    /// A new place.
     fn place(&mut self, sort: Sort, kind: PlaceholderKind) -> TermId {
         let name = Symbol::new(&format!("p{}", self.places.len()));
         self.places.push((name, kind));
