@@ -40,12 +40,8 @@ pub(crate) fn arguments<'a>(confirmations: impl Iterator<Item = &'a Confirmed>) 
     let mut all = Vec::new();
     for run in confirmations.flat_map(|it| &it.runs).filter(|run| run.step == Step::Confirm(0)) {
         if let Some([_program, arguments @ .., _script]) = shlex::split(&run.command).as_deref() {
-            let new: Vec<String> = arguments
-                .iter()
-                .filter(|it| *it != SAFE_MODE && !all.contains(*it))
-                .cloned()
-                .collect();
-            all.extend(new);
+            let new = arguments.iter().filter(|it| *it != SAFE_MODE && !all.contains(*it));
+            all.extend(Vec::from_iter(new.cloned()));
         }
     }
     all
@@ -62,10 +58,8 @@ pub(crate) fn benchmark(
     memory_bytes: u64,
 ) -> String {
     let option = |word: &String| {
-        format!(
-            "  <option>{}</option>\n",
-            word.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
-        )
+        let escaped = word.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+        format!("  <option>{escaped}</option>\n")
     };
     let options: String = arguments.iter().map(option).collect();
     // A user's profile may have any name; that of a module is a word.

@@ -24,13 +24,10 @@ pub(crate) enum DefectState {
 /// A suspicion of a performance defect.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct DefectRecord {
-    /// Number of the folder.
     pub number: u32,
     /// The script's number.
     pub id: u32,
-    /// Its generation.
     pub generation: u32,
-    /// Where it stands.
     pub state: DefectState,
     /// In words: why it stands there.
     pub reason: String,

@@ -164,13 +164,10 @@ impl CauseReport {
 
     /// The function in which the target loops, for a table.
     pub(crate) fn function_cell(&self) -> String {
-        let own = self
-            .own_function
-            .as_ref()
-            .map(|name| format!("; more than other defects in {}", code(&cell(name))));
-        self.function
-            .as_ref()
-            .map_or_else(|| "-".to_owned(), |name| code(&cell(name)) + &own.unwrap_or_default())
+        let show = |name: &String| code(&cell(name));
+        let own = self.own_function.as_ref().map(show);
+        let own = own.map_or_default(|name| format!("; more than other defects in {name}"));
+        self.function.as_ref().map_or_else(|| "-".to_owned(), |name| show(name) + &own)
     }
 
     /// Where the script begins to fail, by the best evidence.

@@ -44,9 +44,7 @@ impl fmt::Display for Purpose {
 /// What was spent for one purpose.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct Expense {
-    /// What for.
     pub purpose: Purpose,
-    /// How much.
     #[serde(flatten)]
     pub spent: Spent,
 }
@@ -75,9 +73,6 @@ pub(crate) fn told(expenses: &[Expense]) -> Option<String> {
         .iter()
         .map(|expense| format!("{} {:.0} s", expense.purpose, seconds(expense)))
         .collect();
-    Some(format!(
-        "Solvers took {:.0} s of CPU time in all: {}.",
-        expenses.iter().map(seconds).sum::<f64>(),
-        each.join(", ")
-    ))
+    let all: f64 = expenses.iter().map(seconds).sum();
+    Some(format!("Solvers took {all:.0} s of CPU time in all: {}.", each.join(", ")))
 }

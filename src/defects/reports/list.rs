@@ -186,17 +186,28 @@ impl List {
             );
         }
 
-        out.extend(
-            self.withdrawn.iter().map(|(number, why)| {
-                format!("\nDefect {number:03} is withdrawn: {}.\n", plain(why))
-            }),
-        );
-        let mark =
-            |(number, it): (_, &String)| format!("\nDefect {number:03} is marked: {}\n", plain(it));
-        out.extend(self.marked.iter().map(mark));
         // A string cannot fail to be written to.
-        let _ = write_ending(&mut out, self.taken_over, &self.dropped, &self.spent, self.stopped);
+        let _ = self.write_ending(&mut out);
         out
+    }
+
+    /// What follows the tables.
+    fn write_ending(&self, out: &mut String) -> fmt::Result {
+        for (number, why) in &self.withdrawn {
+            writeln!(out, "\nDefect {number:03} is withdrawn: {}.", plain(why))?;
+        }
+        for (number, decision) in &self.marked {
+            writeln!(out, "\nDefect {number:03} is marked: {}", plain(decision))?;
+        }
+        if let count @ 1.. = self.taken_over {
+            let defects_are = if count == 1 { "defect is" } else { "defects are" };
+            writeln!(out, "\n{count} {defects_are} unchanged from an earlier triage.")?;
+        }
+        write_dropped(out, &self.dropped)?;
+        if let Some(spent) = told(&self.spent) {
+            writeln!(out, "\n{spent}")?;
+        }
+        self.stopped.map_or(Ok(()), |stopped| writeln!(out, "\n{}", stopped.advice()))
     }
 
     fn findings_table(&self) -> String {
@@ -216,13 +227,12 @@ impl List {
 
     /// Only a confirmed cause counts as a defect.
     fn heading(&self) -> String {
-        let (confirmed, all, scripts) =
-            (self.confirmed(), self.defects.len(), counted(self.scripts, "script"));
+        let confirmed = self.confirmed();
+        let all = self.defects.len();
+        let scripts = counted(self.scripts, "script");
         if all == 0 && !self.findings.is_empty() {
-            return format!(
-                "{} in {scripts}, and no slow defect",
-                counted(self.findings.len(), "finding")
-            );
+            let findings = counted(self.findings.len(), "finding");
+            return format!("{findings} in {scripts}, and no slow defect");
         }
         if all == 0 {
             return format!("No distinct defect in {scripts}");
@@ -272,28 +282,6 @@ fn times_slower(severity: &Severity) -> String {
     let gives_up = matches!(Class::of_number(severity.class), Some(Class::GivesUp));
     let is_slower = !gives_up && severity.ratio > 0.0;
     if is_slower { format!("> {:.0}", severity.ratio) } else { "-".to_owned() }
-}
-
-/// What follows the table.
-pub(crate) fn write_ending(
-    out: &mut String,
-    taken_over: usize,
-    dropped: &[Dropped],
-    spent: &[Expense],
-    stopped: Option<Stopped>,
-) -> fmt::Result {
-    if taken_over > 0 {
-        let (noun, verb) = if taken_over == 1 { ("defect", "is") } else { ("defects", "are") };
-        writeln!(out, "\n{taken_over} {noun} {verb} unchanged from an earlier triage.")?;
-    }
-    write_dropped(out, dropped)?;
-    if let Some(spent) = told(spent) {
-        writeln!(out, "\n{spent}")?;
-    }
-    if let Some(stopped) = stopped {
-        writeln!(out, "\n{}", stopped.advice())?;
-    }
-    Ok(())
 }
 
 #[cfg(test)]

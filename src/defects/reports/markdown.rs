@@ -9,7 +9,6 @@ use crate::defects::explain::{Advice, WhereTime};
 use crate::defects::known;
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
-use crate::defects::oracle::performance::NotConfirmed;
 use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, code, fenced, plain, plain_cell};
 use msf_support::number::counted;
@@ -45,28 +44,16 @@ impl DefectReport {
                 let script = fenced("smt2", self.script.trim_end());
                 format!("# {}\n\n{NO_REFERENCE}\n\n{script}\n{cause}", plain(&self.title))
             }
-            _ => {
-                let head = unconfirmed(
-                    &self.title,
-                    self.confirmed_by_run,
-                    self.not_confirmed.as_ref(),
-                    &self.script,
-                );
-                format!("{head}\n{cause}")
-            }
+            _ => format!("{}\n{cause}", self.describe_unconfirmed()),
         };
-        out.extend(
-            self.find_advice()
-                .into_iter()
-                .flat_map(Advice::list_sections)
-                .map(|it| format!("\n{it}")),
-        );
+        let sections = self.find_advice().into_iter().flat_map(Advice::list_sections);
+        out.extend(sections.map(|it| format!("\n{it}")));
         out += &self.examples_section("##");
         out.extend(self.comparison.as_ref().map(compared));
         out.extend(self.pattern.as_ref().map(pattern));
-        out.extend(
-            (!self.variants.is_empty()).then(|| variants(self.variants.iter(), self.limit_seconds)),
-        );
+        if !self.variants.is_empty() {
+            out += &variants(self.variants.iter(), self.limit_seconds);
+        }
         out += &explanations(self.versions_to_show().as_ref(), self.where_time_goes.as_ref());
         // A string cannot fail to be written to.
         let _ = self.write_members(&mut out);
@@ -76,6 +63,23 @@ impl DefectReport {
         out
     }
 
+    /// The beginning of a report that has no confirmation to show.
+    fn describe_unconfirmed(&self) -> String {
+        let by_run = if self.confirmed_by_run {
+            "**Confirmed by the run**: see its report there. For the reduced script:\n\n"
+        } else {
+            ""
+        };
+        let state = match &self.not_confirmed {
+            Some(refusal) => format!("**Not confirmed**: {}.", refusal.reason),
+            None => {
+                "**Not tried**: the triage was stopped before its confirmation finished.".into()
+            }
+        };
+        let script = fenced("smt2", self.script.trim_end());
+        format!("# {}\n\n{by_run}{state}\n\n{script}", plain(&self.title))
+    }
+
     fn find_advice(&self) -> Option<&Advice> {
         self.cause.location.as_ref()?.advice.as_ref()
     }
@@ -83,11 +87,8 @@ impl DefectReport {
     /// Sentences of Markdown on the axioms and queries of the user's script. They are private.
     pub(crate) fn advise(&self) -> Option<String> {
         let advice = self.find_advice()?.describe()?;
-        Some(format!(
-            "Defect {:03} in {}: {advice}",
-            self.number,
-            code(&self.members.first()?.name)
-        ))
+        let name = code(&self.members.first()?.name);
+        Some(format!("Defect {:03} in {name}: {advice}", self.number))
     }
 
     /// An older version's unverified answer shows no regression.
@@ -168,28 +169,7 @@ fn compared(comparison: &Comparison) -> String {
     format!("\n## Is it luck?\n\n{} {verdict}\n", plain(&comparison.to_string()))
 }
 
-/// The beginning of a report that has no confirmation to show.
-pub(crate) fn unconfirmed(
-    title: &str,
-    is_confirmed_by_run: bool,
-    refusal: Option<&NotConfirmed>,
-    script: &str,
-) -> String {
-    let by_run = if is_confirmed_by_run {
-        "**Confirmed by the run**: see its report there. For the reduced script:\n\n"
-    } else {
-        ""
-    };
-    let state = match refusal {
-        Some(refusal) => format!("**Not confirmed**: {}.", refusal.reason),
-        None => {
-            "**Not tried**: the triage was stopped before its confirmation finished.".to_owned()
-        }
-    };
-    format!("# {}\n\n{by_run}{state}\n\n{}", plain(title), fenced("smt2", script.trim_end()))
-}
-
-pub(crate) fn pattern(pattern: &PatternReport) -> String {
+fn pattern(pattern: &PatternReport) -> String {
     let further = match pattern.explains {
         0 => String::new(),
         1 => " It occurs in 1 further script.".to_owned(),

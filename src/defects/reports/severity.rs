@@ -1,5 +1,7 @@
 //! How much a defect matters: the order in which a triage lists them.
 
+use std::cmp::Reverse;
+
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::performance::Confirmed;
@@ -73,14 +75,8 @@ impl Severity {
     /// are bounds.
     pub(crate) fn key(&self) -> impl Ord + use<> {
         let tens = if self.ratio > 0.0 { self.ratio.log10().floor() as i64 } else { i64::MIN };
-        let down = std::cmp::Reverse::<usize>;
-        (
-            std::cmp::Reverse(self.class),
-            down(self.other_versions),
-            std::cmp::Reverse(tens),
-            self.complexity,
-            down(self.members),
-        )
+        let Severity { class, other_versions, complexity, members, .. } = *self;
+        (Reverse(class), Reverse(other_versions), Reverse(tens), complexity, Reverse(members))
     }
 }
 

@@ -89,10 +89,8 @@ impl Words {
         match confirmed.symptom() {
             Symptom::NoAnswer | Symptom::Growth => {
                 let fails = words_for_stuck(confirmed, script);
-                let time = format!(
-                    "{} s of CPU time",
-                    round_seconds(confirmed.settings.confirm_limit.as_secs_f64())
-                );
+                let limit = round_seconds(confirmed.settings.confirm_limit.as_secs_f64());
+                let time = format!("{limit} s of CPU time");
                 Words::new(format!("{fails} in {time}"), format!("{fails} within {time}"))
             }
             Symptom::Slower => {
@@ -104,10 +102,8 @@ impl Words {
                 )
             }
             Symptom::GivesUp => {
-                let reason = match confirmed.reason_unknown() {
-                    None => String::new(),
-                    Some(reason) => format!(", with the reason {}", code(reason)),
-                };
+                let reason = confirmed.reason_unknown().map(code);
+                let reason = reason.map_or_default(|reason| format!(", with the reason {reason}"));
                 Words::new("gives up".to_owned(), format!("gives up (`unknown`{reason})"))
             }
             Symptom::Memory => {

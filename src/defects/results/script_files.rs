@@ -20,7 +20,6 @@ const WITH_CANDIDATES: &[&str] = &[DEFECTS, CLUSTERS, FINDINGS, CANDIDATES];
 pub(crate) struct ScriptFile {
     /// Its name: the file's, or the number of the defect.
     pub(crate) name: String,
-    /// The script.
     pub(crate) path: PathBuf,
     /// Its reduced form, if it has been reduced.
     pub(crate) reduced: Option<PathBuf>,
@@ -103,10 +102,8 @@ fn gather(paths: &[impl AsRef<Path>], homes: &[&str]) -> anyhow::Result<Vec<Scri
 fn script_files_in(path: &Path, homes: &[&str]) -> anyhow::Result<Vec<ScriptFile>> {
     version::check(path)?;
     if !is_result(path, homes) {
-        return Ok(scripts_at(path)?
-            .iter()
-            .filter_map(|file| script_file_of(file, path))
-            .collect());
+        let files = scripts_at(path)?;
+        return Ok(files.iter().filter_map(|file| script_file_of(file, path)).collect());
     }
 
     let mut folders = Vec::new();

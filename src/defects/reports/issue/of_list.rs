@@ -113,10 +113,8 @@ impl List {
         }
         let spelling = match &defect.evidence {
             Some(Evidence::Inputs(it)) if it.for_reference.text != it.for_target.text => {
-                format!(
-                    "\n{} was given the script in its own spelling.\n",
-                    plain(&issue.confirmed.reference)
-                )
+                let reference = plain(&issue.confirmed.reference);
+                format!("\n{reference} was given the script in its own spelling.\n")
             }
             _ => String::new(),
         };
@@ -133,10 +131,8 @@ impl List {
         let is_bisected = defect.cause.culprit.is_some()
             && defect.comparison.as_ref().is_none_or(|it| !it.may_be_luck());
         let is_verified = issue.confirmed.verification.is_verified();
-        Some(Text {
-            markdown,
-            is_regression: is_verified && (history.is_regression() || is_bisected),
-        })
+        let is_regression = is_verified && (history.is_regression() || is_bisected);
+        Some(Text { markdown, is_regression })
     }
 }
 
@@ -161,14 +157,8 @@ mod tests {
     fn an_issue_that_is_too_long_for_github_goes_on_in_comments_and_loses_nothing() {
         let section = "§".repeat(10_000);
         let texts = split(["table\n"].into_iter().chain([section.as_str(); 7]));
-        assert_eq!(
-            texts.iter().map(|it| it.matches('§').count()).collect::<Vec<_>>(),
-            [30_000, 30_000, 10_000]
-        );
+        assert!(texts.iter().map(|it| it.matches('§').count()).eq([30_000, 30_000, 10_000]));
         assert!(texts.iter().all(|it| it.len() < 65_536));
-        assert_eq!(
-            texts.iter().map(|it| it.ends_with("next comment.\n")).collect::<Vec<_>>(),
-            [true, true, false]
-        );
+        assert!(texts.iter().map(|it| it.ends_with("next comment.\n")).eq([true, true, false]));
     }
 }

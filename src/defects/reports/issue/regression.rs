@@ -71,20 +71,14 @@ impl Issue<'_> {
             .collect();
         older.sort_by(|one, other| one.version.cmp(&other.version));
 
+        let is_build = target.as_ref().is_some_and(SolverSpec::is_path);
         History {
             older,
             basis,
             is_answer_verified: self.confirmed.verification.is_verified(),
-            name: target
-                .as_ref()
-                .filter(|it| !it.is_path())
-                .map_or_else(|| "it".to_owned(), |it| it.name.clone()),
-            newest: target.as_ref().and_then(|it| it.version.clone()),
-            target: if target.is_some_and(|it| it.is_path()) {
-                "this build".to_owned()
-            } else {
-                self.version()
-            },
+            name: target.as_ref().filter(|_| !is_build).map_or("it", |it| &it.name).to_owned(),
+            newest: target.and_then(|it| it.version),
+            target: if is_build { "this build".to_owned() } else { self.version() },
         }
     }
 }

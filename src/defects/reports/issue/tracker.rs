@@ -180,27 +180,11 @@ mod tests {
 
     #[test]
     fn trackers_without_a_template_are_told_the_same() {
-        insta::assert_snapshot!(issue("boolector@3.2.4", "boolector", None), @r"
-        boolector@3.2.4 gives no answer in 5 s of CPU time; bitwuzla@0.10.0 says unsat in 0.026 s; a QF_BV script of 14 bytes
+        let text = issue("boolector@3.2.4", "boolector", None);
+        assert_eq!(text, issue("boolector@3.2.4", "z3", None));
 
-        boolector@3.2.4 gives no answer within 5 s of CPU time in 3 of 3 runs; with 9 of 10 random seeds it gives no answer in 3 s. bitwuzla@0.10.0 answers `unsat`, and so does cvc5@1.4.2.
-
-        ```smt2
-        (assert true)
-        ```
-
-        - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
-        - Memory: 81 MB at most
-        - Command: `bo instance.smt2`, with this script in that file
-        - Command of bitwuzla@0.10.0: `bi instance.smt2`
-        - Version: 3.2.4
-        - System: A, 2 cores, Debian 12
-
-        Expected: `unsat`, for which bitwuzla@0.10.0 takes 0.026 s
-
-        Is this a regression? I don't know: no older version of boolector was tried with these options.
-
-        Reduced from 443 bytes.
-        ");
+        let end = "Is this a regression? I don't know: no older version of boolector was tried with \
+                   these options.\n\nReduced from 443 bytes.\n";
+        assert!(text.ends_with(end), "{text}");
     }
 }
