@@ -26,14 +26,8 @@ pub(crate) fn complete_answers(store: &mut Store, root: &Path) -> Result<(), Rec
         let Ok(text) = fs::read_to_string(root.join(&name)) else { continue };
 
         let source = Source::Search(row);
-        store.add_suspect(Suspect {
-            name,
-            source,
-            text,
-            dialect,
-            grown: None,
-            is_generated: false,
-        });
+        let suspect = Suspect { name, source, text, dialect, grown: None, is_generated: false };
+        store.add_suspect(suspect);
     }
 
     let outcome = read_outcome(root)?;

@@ -73,16 +73,11 @@ fn add_screening_file(options: RunOptions, root: &Path) -> Result<RunOptions, Re
         compares_work: file.compares_work,
         limits,
     };
+    let variant = file.variant.filter(|_| options.variant == Some(Variant::Diverse));
+    let adds_screening = file.limits.is_some() && !options.variant.is_some_and(Variant::screens);
     Ok(RunOptions {
-        variant: file
-            .variant
-            .filter(|_| options.variant == Some(Variant::Diverse))
-            .or(options.variant),
-        screens: file
-            .limits
-            .map(|_| true)
-            .filter(|_| !options.variant.is_some_and(Variant::screens))
-            .or(options.screens),
+        variant: variant.or(options.variant),
+        screens: if adds_screening { Some(true) } else { options.screens },
         further_references: Some(file.further_references),
         added: Some(Added { objectives: file.objectives, ..Added::default() }),
         screening: file.limits.map(screening),

@@ -84,11 +84,8 @@ fn from_folders(
     let mut folders = read_records(root)?;
     // A user's copy of a folder, such as `001-copy`, gives way to the folder itself.
     folders.sort_by_key(|(path, record)| {
-        (
-            record.number,
-            *path != folder_of(record).path(root),
-            record.state != DefectState::Confirmed,
-        )
+        let is_copy = *path != folder_of(record).path(root);
+        (record.number, is_copy, record.state != DefectState::Confirmed)
     });
     folders.dedup_by_key(|(_, record)| record.number);
     let mut store = stored.map_or_else(|| examined(root, &folders, setting), Ok)?;
@@ -138,19 +135,13 @@ fn add_folder(
     record: &DefectRecord,
 ) -> Result<usize, RecordError> {
     let file = folder.join(SCRIPT);
-    let (text, path) =
-        (fs::read_to_string(&file).map_err(RecordError::read(&file))?, file.display().to_string());
+    let text = fs::read_to_string(&file).map_err(RecordError::read(&file))?;
+    let path = file.display().to_string();
     let script = parse(&text, &path, &ParseOptions { dialect: Some(store.setting().dialect) });
     let unreadable = script.as_ref().err().map(|error| Dismissal::Unfit(error.to_string()));
     let (name, bred_as) = (folder_of(record).name(), Some((record.id, record.class.clone())));
-    let id = store.add(Found {
-        name,
-        path,
-        text,
-        script: Stored(script.unwrap_or_default()),
-        bred_as,
-        ..Found::default()
-    });
+    let script = Stored(script.unwrap_or_default());
+    let id = store.add(Found { name, path, text, script, bred_as, ..Found::default() });
     store.note(id, Fact::Searched(Box::new(search_in(folder, record))));
     store.note(id, Fact::Folder(Some(folder_of(record))));
     if let Some(why) = unreadable {
@@ -170,13 +161,12 @@ fn search_in(folder: &Path, record: &DefectRecord) -> SearchResult {
     let (target, reference) = (rows.next().unwrap_or_default(), rows.next().unwrap_or_default());
     let run = |solver: &str, cpu_seconds: f64, row: &[String; 10]| {
         let [.., answer, _, wall, memory] = row;
-        let (wall_seconds, peak_memory_bytes) = (number(wall), memory.parse().unwrap_or_default());
         SearchRun {
             solver: solver.to_owned(),
             answer: answer.clone(),
             cpu_seconds,
-            wall_seconds,
-            peak_memory_bytes,
+            wall_seconds: number(wall),
+            peak_memory_bytes: memory.parse().unwrap_or_default(),
         }
     };
     let [.., limit, _, _, _, _] = &target;
@@ -226,11 +216,8 @@ fn examined(
             let unfinished = core.is_none() || lesson.is_some_and(|lesson| lesson.unfinished);
             let widened =
                 reported.clone().or_else(|| script(&store, lesson?.widened.as_ref()?)).map(Stored);
-            let reduced = Reduced {
-                unfinished,
-                widened,
-                ..Reduced::imported(core.unwrap_or_else(|| found.clone()))
-            };
+            let core = core.unwrap_or_else(|| found.clone());
+            let reduced = Reduced { unfinished, widened, ..Reduced::imported(core) };
             store.note(id, Fact::Reduced(Box::new(reduced)));
             if let Some(lesson) = lesson {
                 let learned = lesson.pattern.clone().map(|text| LearnedPattern {
@@ -315,21 +302,17 @@ fn from_list(store: &mut Store, folder: &Path) {
         else {
             continue;
         };
-        let ids: Vec<_> = defect
-            .members
-            .iter()
-            .enumerate()
-            .map(|(place, it)| from_member(store, it, &reported, place == 0))
-            .collect();
+        let members = defect.members.iter().enumerate();
+        let ids: Vec<_> =
+            members.map(|(place, it)| from_member(store, it, &reported, place == 0)).collect();
         let Some(&Some(id)) = ids.first() else { continue };
         if let Some(pattern) = defect.pattern {
             let learned =
                 LearnedPattern { text: pattern.text, slow: pattern.slow, tried: pattern.tried };
             store.note(id, Fact::Generalised(Some(learned)));
         }
-        let report = fs::read_to_string(
-            folder.join(CLUSTERS).join(format!("{:03}", defect.number)).join(REPORT),
-        );
+        let cluster = folder.join(CLUSTERS).join(format!("{:03}", defect.number));
+        let report = fs::read_to_string(cluster.join(REPORT));
         let (Some(confirmed), Ok(report)) = (confirmed, report) else { continue };
         let verdict = Some(Verdict::Confirmed(Box::new(confirmed)));
         store.note(id, judged(reported, verdict, &report));
@@ -357,12 +340,8 @@ fn from_member(
             && it.dismissed.is_none()
             && Size::of(&it.found.script.0, dialect) == member.found
     })?;
-    let reduced = member
-        .text
-        .as_ref()
-        .and_then(|text| script(store, text))
-        .or_else(|| is_first.then(|| reported.clone()));
-    let fact = match reduced {
+    let reduced = member.text.as_ref().and_then(|text| script(store, text));
+    let fact = match reduced.or_else(|| is_first.then(|| reported.clone())) {
         Some(script) => Fact::Reduced(Box::new(Reduced {
             unfinished: member.unfinished,
             ..Reduced::imported(script)
@@ -385,8 +364,6 @@ fn judged(script: Script, verdict: Option<Verdict>, report: &str) -> Fact {
 fn evidence_in(report: &str) -> Evidence {
     let seeds = report.find("\n## Random seeds").map_or(report.len(), |start| start + 1);
     let ends = ["\n## ", "\nProbably the same as "].map(|mark| report[seeds..].find(mark));
-    Evidence::Markdown(
-        report[..ends.into_iter().flatten().min().map_or(report.len(), |end| seeds + end)]
-            .to_owned(),
-    )
+    let end = ends.into_iter().flatten().min().map_or(report.len(), |end| seeds + end);
+    Evidence::Markdown(report[..end].to_owned())
 }

@@ -108,10 +108,8 @@ impl Store {
         let arrived = &self.entries[self.fixed_entries..];
         let id =
             self.fixed_entries + arrived.partition_point(|it| it.found.bred_as < found.bred_as);
-        self.entries.insert(
-            id,
-            Entry { search: Some(Box::new(search)), folder: Some(folder), ..Entry::of(found) },
-        );
+        let search = Some(Box::new(search));
+        self.entries.insert(id, Entry { search, folder: Some(folder), ..Entry::of(found) });
         self.probable_causes.note_insertion(id);
     }
 
@@ -127,11 +125,8 @@ impl Store {
 
     /// The folders of the run, each with the entry that it shows.
     pub(crate) fn folders(&self) -> BTreeMap<Folder, usize> {
-        self.entries
-            .iter()
-            .enumerate()
-            .filter_map(|(id, entry)| Some((entry.folder?, id)))
-            .collect()
+        let entries = self.entries.iter().enumerate();
+        entries.filter_map(|(id, entry)| Some((entry.folder?, id))).collect()
     }
 
     /// Gives the best script of each defect the folder with the defect's number. A candidate that

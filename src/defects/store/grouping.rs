@@ -165,10 +165,9 @@ impl Grouping {
     /// Takes in new facts about these candidates. Only a fact about a reduced script or a member
     /// can change the others.
     pub(super) fn update(&mut self, entries: &[Entry], changed: &[usize]) {
-        if changed
-            .iter()
-            .any(|id| entries[*id].counts_as_reduced() || self.cause_of.contains_key(id))
-        {
+        let affects_others =
+            |id: &usize| entries[*id].counts_as_reduced() || self.cause_of.contains_key(id);
+        if changed.iter().any(affects_others) {
             *self = Grouping::of_reduced(entries);
             (0..entries.len()).for_each(|id| self.attribute(id, entries));
         } else {

@@ -139,12 +139,8 @@ pub(crate) enum Scope {
 /// Makes the causes of `other` known.
 pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: Scope) {
     // A run has what its own known runs had, so each night would double the list.
-    let mut seen: HashSet<u128> = store
-        .entries
-        .iter()
-        .filter(|it| it.found.is_known())
-        .map(|it| canonical_hash(it.script()))
-        .collect();
+    let known = store.entries.iter().filter(|it| it.found.is_known());
+    let mut seen: HashSet<u128> = known.map(|it| canonical_hash(it.script())).collect();
     for (id, entry) in
         met(other).filter(|&(id, _)| scope == Scope::Unrefuted || is_reported(other, id))
     {

@@ -232,10 +232,9 @@ impl Rewrite {
             let can_compare =
                 |&it: &TermId| script.terms.is_closed(it) && script.terms.sort(it) != Sort::REGLAN;
             for outer in script.terms.subterms(script.assertions()).filter(can_compare) {
-                pairs.push((
-                    outer,
-                    base.terms.substitute(outer, |_, it| (it == term).then_some(result)),
-                ));
+                let rewritten =
+                    base.terms.substitute(outer, |_, it| (it == term).then_some(result));
+                pairs.push((outer, rewritten));
             }
         }
         let probe = |(one, other)| {

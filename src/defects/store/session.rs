@@ -167,10 +167,8 @@ impl Session {
     /// while the executable stays the same, so a user's build must also still be slow on each
     /// defect.
     pub(crate) fn has_made(&self, store: &Store, interrupt: &Interrupt) -> bool {
-        let limit = self.short_limit().min(
-            Duration::try_from_secs_f64(store.setting().conditions.limit_seconds)
-                .unwrap_or_default(),
-        );
+        let stored = Duration::try_from_secs_f64(store.setting().conditions.limit_seconds);
+        let limit = self.short_limit().min(stored.unwrap_or_default());
         let judge = Judge::new(interrupt).with_log(&*self.log);
         let is_answered = |best: usize| {
             let entry = &store.entries[best];

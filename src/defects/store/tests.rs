@@ -5,6 +5,7 @@ use std::path::Path;
 
 use proptest::prelude::*;
 
+use super::import::Scope;
 use super::masking::hidden;
 use super::signature::Pairing;
 use super::views::List;
@@ -97,6 +98,12 @@ fn of(atoms: &[&str]) -> Store {
     store
 }
 
+/// Makes the causes of the night `name` known.
+fn know(store: &mut Store, earlier: &Store, name: &str, scope: Scope) {
+    import::as_known(store, earlier, Path::new(name), scope);
+    store.group();
+}
+
 fn groups(store: &Store) -> Vec<Vec<usize>> {
     let mut groups: Vec<Vec<usize>> =
         store.causes().map(|cause| cause.members().map(|(id, _)| id).collect()).collect();
@@ -176,11 +183,8 @@ fn a_missing_rewrite_decides_before_the_operators() {
         |name: &'static str| move |it: &mut Signature| it.rewrites.operators.extend([name.into()]);
     add_with_signature(&mut store, NUMBER, lacking("str.from_int"));
     add_reduced_with(&mut store, "(str.< a (str.from_int n))", |_| {});
-    assert_eq!(
-        groups(&store),
-        [[0, 1]],
-        "the only missing rewrite explains all that needs its operator"
-    );
+    // The only missing rewrite explains all that needs its operator.
+    assert_eq!(groups(&store), [[0, 1]]);
     add_with_signature(&mut store, BOTH, lacking("str.at"));
     add_with_signature(&mut store, AT, lacking("str.at"));
     assert_eq!(groups(&store), [vec![0], vec![1], vec![2, 3]]);
@@ -255,14 +259,10 @@ fn reduced_scripts_with_one_shared_operator_are_joined_only_by_their_stacks() {
 #[test]
 fn known_causes_are_not_reported_and_stay_known_the_next_night() {
     let (mut second, mut third) = (of(&[BOTH, PRODUCT]), of(&[AT, ATOMS[4], ATOMS[5]]));
-    import::as_known(&mut second, &of(&[AT]), Path::new("first"), import::Scope::Confirmed);
-    second.group();
-    assert_eq!(
-        List::of(&second, None).dropped[0].reason.to_string(),
-        "the same defect as the known defect 001 of first"
-    );
-    import::as_known(&mut third, &second, Path::new("second"), import::Scope::Confirmed);
-    third.group();
+    know(&mut second, &of(&[AT]), "first", Scope::Confirmed);
+    let reason = List::of(&second, None).dropped[0].reason.to_string();
+    assert_eq!(reason, "the same defect as the known defect 001 of first");
+    know(&mut third, &second, "second", Scope::Confirmed);
     assert_eq!(groups(&third), [[2]]);
 }
 
@@ -271,16 +271,14 @@ fn an_unconfirmed_cause_is_either_known_or_left_to_confirm() {
     let mut first = of(&[AT]);
     add_reduced_with(&mut first, NUMBER, |_| {});
     assert_eq!(import::unconfirmed(&first), [script(NUMBER)]);
-    for (scope, new) in [(import::Scope::Unrefuted, 0), (import::Scope::Confirmed, 1)] {
+    for (scope, new) in [(Scope::Unrefuted, 0), (Scope::Confirmed, 1)] {
         let mut second = of(&[AT, NUMBER]);
-        import::as_known(&mut second, &first, Path::new("first"), scope);
-        second.group();
+        know(&mut second, &first, "first", scope);
         assert_eq!(second.defects().count(), new);
     }
     // A run that took it as known has not reported it either.
     let mut second = of(&[]);
-    import::as_known(&mut second, &first, Path::new("first"), import::Scope::Unrefuted);
-    second.group();
+    know(&mut second, &first, "first", Scope::Unrefuted);
     assert_eq!(import::unconfirmed(&second), [script(NUMBER)]);
 }
 
@@ -292,10 +290,8 @@ fn a_smaller_script_that_is_no_regression_does_not_replace_one_that_is() {
     assert!(judging::stands(&clear, &reduced_further, &doubtful));
     assert!(!judging::stands(&clear, &reduced_further, &clear));
     assert!(!judging::stands(&doubtful, &reduced_further, &doubtful));
-    assert!(
-        !judging::stands(&clear, &Entry::default(), &doubtful),
-        "more runs of the same script count"
-    );
+    // More runs of the same script count.
+    assert!(!judging::stands(&clear, &Entry::default(), &doubtful));
 }
 
 #[test]
@@ -308,10 +304,8 @@ fn a_store_that_is_cut_behind_its_first_save_opens_and_goes_on_and_damage_names_
     store.save().expect("writable");
     let whole = fs::read_to_string(&file).expect("the store");
     let read = || Store::read(folder.path());
-    assert_eq!(
-        List::of(&read().expect("sound").expect("there"), None).json(),
-        List::of(&store, None).json()
-    );
+    let saved = read().expect("sound").expect("there");
+    assert_eq!(List::of(&saved, None).json(), List::of(&store, None).json());
     let first_save = whole.find("\"saved\"\n").expect("a mark") + "\"saved\"\n".len();
     for length in (0..whole.len()).step_by(37) {
         fs::write(&file, &whole.as_bytes()[..length]).expect("writable");
@@ -334,10 +328,8 @@ fn a_store_that_is_cut_behind_its_first_save_opens_and_goes_on_and_damage_names_
 #[test]
 fn a_script_falls_into_the_assertions_that_share_variables_or_else_into_halves() {
     let sizes = |atoms: &[&str]| -> Vec<usize> {
-        masking::pieces(&script(&atoms.join(")(assert ")))
-            .iter()
-            .map(|it| it.assertions().count())
-            .collect()
+        let pieces = masking::pieces(&script(&atoms.join(")(assert ")));
+        pieces.iter().map(|it| it.assertions().count()).collect()
     };
     assert_eq!(sizes(&["(< n 0)", PRODUCT, ATOMS[5], AT]), [1, 3]);
     assert_eq!(sizes(&[AT, NUMBER, BOTH]), [2, 1]);

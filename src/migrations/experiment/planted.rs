@@ -53,11 +53,8 @@ pub(super) fn read(root: &Path) -> Result<ExperimentFolder, ExperimentError> {
         });
     }
 
-    let title = page
-        .lines()
-        .find_map(|line| line.strip_prefix("### "))
-        .unwrap_or("Planted causes")
-        .to_owned();
+    let heading = page.lines().find_map(|line| line.strip_prefix("### "));
+    let title = heading.unwrap_or("Planted causes").to_owned();
     let planted = Planted { solver, budget, program, reference, searches, plants: Vec::new() };
     let (arm, scale) = (planted.arms_of(&sets), "unknown".to_owned());
     let keys = PlanFile {

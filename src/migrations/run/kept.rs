@@ -60,17 +60,11 @@ impl Kept {
         scripts.extend(read_defects(root)?.iter().filter_map(|defect| parsed(&defect.script)));
         scripts.extend(members.into_iter().map(|(_, script)| script));
         scripts.extend(run.state.population.iter().map(|member| member.bred().script.clone()));
+        let front = if is_whole { read_rows(&root.join(names::FRONT)).ok() } else { None };
         Ok(Kept {
-            scripts: scripts
-                .into_iter()
-                .map(|script| (hash_without_bound(&script), script))
-                .collect(),
+            scripts: scripts.into_iter().map(|it| (hash_without_bound(&it), it)).collect(),
             survivors: is_whole.then(|| population.into_keys().collect()),
-            front: if is_whole {
-                read_rows(&root.join(names::FRONT)).unwrap_or_default()
-            } else {
-                Vec::new()
-            },
+            front: front.unwrap_or_default(),
         })
     }
 }

@@ -46,11 +46,8 @@ fn take_over(setup: Setup<'_>, log: &ObservationLog, out: &Path) -> anyhow::Resu
     if rows.len() < log.evaluations()
         && rows.last().map(|row| row.generation) < log.last_generation()
     {
-        return Err(RecordError::damaged(
-            &root.join(names::EVALUATIONS),
-            "it lacks rows of finished generations",
-        )
-        .into());
+        let why = "it lacks rows of finished generations";
+        return Err(RecordError::damaged(&root.join(names::EVALUATIONS), why).into());
     }
     setup.monitor.note(&format!(
         "{} lacks some of its scripts, as older formats do: its {} evaluations agree with its \

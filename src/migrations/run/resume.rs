@@ -126,10 +126,8 @@ impl FuzzRun<'_> {
             let evaluated =
                 Evaluated::new(Arc::new(bred), recorded.observation, self.setup.config.limit);
             let evaluated = Evaluated { complexity: row.complexity, ..evaluated };
-            found.push((
-                Known::new(evaluated, recorded.trace_lines, Behaviour::default()),
-                row.clone(),
-            ));
+            let known = Known::new(evaluated, recorded.trace_lines, Behaviour::default());
+            found.push((known, row.clone()));
         }
         Ok(Some(found))
     }
@@ -194,6 +192,7 @@ fn bred_script(row: &EvaluationRow) -> Option<BredScript> {
         Origin::Mutation,
         Origin::CrossoverMutation,
     ];
+    let parents = row.parents.split_whitespace().map(|id| id.parse().ok().map(ScriptId));
     Some(BredScript {
         id: ScriptId(row.id),
         generation: row.generation,
@@ -201,11 +200,7 @@ fn bred_script(row: &EvaluationRow) -> Option<BredScript> {
         script: Script::new(),
         origin: origins.into_iter().find(|origin| origin.label() == row.origin)?,
         operator: row.operator.clone(),
-        parents: row
-            .parents
-            .split_whitespace()
-            .map(|id| id.parse().ok().map(ScriptId))
-            .collect::<Option<_>>()?,
+        parents: parents.collect::<Option<_>>()?,
         fingerprint: u128::from_str_radix(&row.fingerprint, 16).ok()?,
     })
 }

@@ -90,12 +90,8 @@ impl Session {
         let diagnosis = entry.diagnosis().filter(|_| entry.reports_smallest_form());
 
         let functions = entry.list_hot_functions();
-        Ok(self.analysis_of(entry, work).find_cures(
-            entry.reported(),
-            signature,
-            &functions,
-            diagnosis,
-        )?)
+        let analysis = self.analysis_of(entry, work);
+        Ok(analysis.find_cures(entry.reported(), signature, &functions, diagnosis)?)
     }
 
     /// `None` if the target has no safe mode, or that refuses the script. Safe mode takes other

@@ -35,12 +35,8 @@ impl Widening<'_> {
         interrupt: &Interrupt,
     ) -> Result<Option<Script>, OracleError> {
         let Widening { slow, limit, known } = *self;
-        let slower = Slow::new(
-            slow.target,
-            slow.reference,
-            SlowSettings { limit, ..slow.settings.clone() },
-            slow.meter,
-        );
+        let settings = SlowSettings { limit, ..slow.settings.clone() };
+        let slower = Slow::new(slow.target, slow.reference, settings, slow.meter);
         let property = Modulo { property: &slower, known };
         for copy in (2..=4).filter_map(|factor| widths::widen(core, factor)) {
             if property.judge(&copy, Rigour::Whole, interrupt)? == Judgement::Holds {
@@ -65,10 +61,7 @@ mod tests {
     }
 
     fn width(script: &Script) -> u32 {
-        script
-            .declarations()
-            .find_map(|declaration| declaration.sort.width())
-            .expect("a bit-vector")
+        script.declarations().find_map(|it| it.sort.width()).expect("a bit-vector")
     }
 
     /// The width that a core of 100 bits gets, at limits of 1 and 5 s.

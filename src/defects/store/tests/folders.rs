@@ -70,12 +70,8 @@ fn with_two_defects(root: &Path) -> (Store, RunFolders) {
 
 /// The numbered folders of a run.
 fn numbered(root: &Path) -> impl Iterator<Item = PathBuf> {
-    let entries = ["defects", "candidates"]
-        .map(|name| fs::read_dir(root.join(name)))
-        .into_iter()
-        .flatten()
-        .flatten();
-    entries.map(|entry| entry.expect("an entry").path())
+    let folders = ["defects", "candidates"].map(|name| fs::read_dir(root.join(name)));
+    folders.into_iter().flatten().flatten().map(|entry| entry.expect("an entry").path())
 }
 
 /// The number and the script's number of each folder, and whether it is a defect's.
@@ -112,11 +108,8 @@ fn defects_get_the_lowest_numbers_of_a_run_and_no_candidate_is_lost() {
     let (store, folders) = with_two_defects(root.path());
     assert_eq!(listed(root.path()), TWO_DEFECTS);
     assert_eq!(folders.tally(), Some(Tally { defects: 2, candidates: 2, ..Tally::default() }));
-    assert!(
-        fs::read_to_string(root.path().join("defects/002/reduced.smt2"))
-            .expect("a script")
-            .contains(NUMBER)
-    );
+    let reduced = fs::read_to_string(root.path().join("defects/002/reduced.smt2"));
+    assert!(reduced.expect("a script").contains(NUMBER));
     assert_eq!(List::of(&reopened(root.path()), None).json(), List::of(&store, None).json());
 }
 

@@ -136,10 +136,8 @@ fn a_users_script_gets_no_probable_cause() {
     let id = store.add(Found { script: Stored(script(BOTH)), ..Found::default() });
     store.group();
 
-    assert_eq!(
-        (next(&store, Step::Attribute), next(&store, Step::Check(Uncertainty::High))),
-        (Some(id), None)
-    );
+    assert_eq!(next(&store, Step::Attribute), Some(id));
+    assert_eq!(next(&store, Step::Check(Uncertainty::High)), None);
 }
 
 #[test]

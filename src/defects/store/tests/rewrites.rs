@@ -57,10 +57,8 @@ fn a_probe_puts_a_term_of_another_theory_into_a_wide_product_if_its_logic_allows
     let [one, other] = ["(store m 0 (select m 0))", "m"]
         .map(|term| format!("(bvmul (bvmul var0 (ite (= {term} var3) var2 var0)) var1)"));
     let wide = probes("ALL");
-    assert!(
-        wide.contains(&format!("(distinct {one} {other})")) && wide.contains("(_ BitVec 32)"),
-        "{wide}"
-    );
+    assert!(wide.contains(&format!("(distinct {one} {other})")), "{wide}");
+    assert!(wide.contains("(_ BitVec 32)"), "{wide}");
     for narrow in ["QF_ALIA", "QF_AUFDTLIA", "HORN"].map(probes) {
         assert!(narrow.contains("(distinct ") && !narrow.contains("BitVec"), "{narrow}");
     }
@@ -92,10 +90,8 @@ fn a_search_that_avoids_one_rewrite_of_regular_expressions_keeps_the_others() {
         rewrites: signature::MissingRewrites::of(["re.*".into()].into()),
         ..Signature::default()
     };
-    let without = masking::without_cause(
-        &script("(str.in_re a (re.comp (re.* re.all)))"),
-        &signature.key().avoided(),
-    );
+    let script = script("(str.in_re a (re.comp (re.* re.all)))");
+    let without = masking::without_cause(&script, &signature.key().avoided());
     let text = without.expect("it has the operator").print();
     assert!(text.contains(r#"(str.in_re a (re.comp (re.range "0" "9")))"#), "{text}");
 }

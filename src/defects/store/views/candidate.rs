@@ -59,10 +59,8 @@ impl<'a> Shown<'a> {
     pub(super) fn defect_files(&self, script: String) -> BTreeMap<String, String> {
         let mut files = BTreeMap::from([(RUNS.to_owned(), self.table())]);
         if let runs @ [_, ..] = self.confirmation() {
-            files.extend([
-                (CONFIRMED.to_owned(), script),
-                (CONFIRMATION.to_owned(), confirmation_lines(runs)),
-            ]);
+            files.insert(CONFIRMED.to_owned(), script);
+            files.insert(CONFIRMATION.to_owned(), confirmation_lines(runs));
         }
         files
     }
@@ -102,10 +100,8 @@ fn standing(store: &Store, id: usize, search: &SearchResult) -> (DefectState, St
         entry.dismissed,
         Some(Dismissal::Answered | Dismissal::Luck | Dismissal::WrongReference)
     ) || entry.judged.as_ref().is_some_and(|it| it.refutes());
-    (
-        if is_refuted { DefectState::Refuted } else { DefectState::Candidate },
-        reason.unwrap_or_default(),
-    )
+    let state = if is_refuted { DefectState::Refuted } else { DefectState::Candidate };
+    (state, reason.unwrap_or_default())
 }
 
 /// The number of the confirmed defect that a candidate belongs to.
@@ -117,13 +113,9 @@ fn defect_of(store: &Store, id: usize) -> Option<u32> {
 
 /// How many scripts in a run's `candidates/` have the cause of a defect, or a known one.
 pub(crate) fn count_with_cause(store: &Store) -> usize {
-    let has_cause = |id: usize| {
-        defect_of(store, id).is_some()
-            || matches!(
-                why_dropped(store, id),
-                Some(Reason::KnownPattern(_) | Reason::KnownCause(_))
-            )
-    };
+    let is_known = |it| matches!(it, Reason::KnownPattern(_) | Reason::KnownCause(_));
+    let has_cause =
+        |id: usize| defect_of(store, id).is_some() || why_dropped(store, id).is_some_and(is_known);
     let folders = store.folders().into_iter();
     folders.filter(|&(folder, id)| matches!(folder, Folder::Candidate(_)) && has_cause(id)).count()
 }

@@ -10,13 +10,11 @@ use super::{
     json,
 };
 use crate::defects::explain::FLAME_GRAPH;
-use crate::defects::reports::CauseReport;
-use crate::defects::reports::DefectReport;
-use crate::defects::reports::benchexec;
 use crate::defects::reports::growth::{PRIVATE_PROGRAM, PROGRAM};
 use crate::defects::reports::issue::ATTACHMENT;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::reports::public::{PRIVATE_NAMES, Public};
+use crate::defects::reports::{CauseReport, DefectReport, benchexec};
 use crate::defects::store::event::Dismissal;
 use crate::defects::store::probable_causes::{MOST_PROBABLE, choose_varied};
 use crate::defects::store::state::Store;
@@ -152,12 +150,8 @@ pub(crate) fn write_triage(store: &Store, list: &List, out: &Path) -> Result<(),
         let limit = Duration::try_from_secs_f64(seconds).unwrap_or_default();
         let arguments =
             benchexec::arguments(list.defects.iter().filter_map(|it| it.confirmed.as_ref()));
-        let benchmark = benchexec::benchmark(
-            &store.setting().family,
-            &arguments,
-            limit,
-            Limits::cpu(seconds).memory_bytes,
-        );
+        let memory = Limits::cpu(seconds).memory_bytes;
+        let benchmark = benchexec::benchmark(&store.setting().family, &arguments, limit, memory);
         files.insert(benchexec::BENCHMARK.to_owned(), benchmark);
         files.insert(benchexec::PROPERTY.to_owned(), benchexec::PROPERTY_TEXT.to_owned());
     }

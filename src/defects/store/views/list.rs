@@ -94,7 +94,7 @@ fn list_dropped(store: &Store, defects: &[DefectReport], stopped: Stopped) -> Ve
 
     let mut dropped = Vec::new();
     for (id, entry) in store.entries.iter().enumerate().filter(|(_, it)| it.found.is_counted()) {
-        let Found { name, confirmed_by_run, stands_for, .. } = &entry.found;
+        let Found { ref name, confirmed_by_run, ref stands_for, .. } = entry.found;
         if !listed.contains(&id) {
             let reason = match why_dropped(store, id) {
                 Some(reason) => reason,
@@ -102,11 +102,7 @@ fn list_dropped(store: &Store, defects: &[DefectReport], stopped: Stopped) -> Ve
                 None if store.unreduced().cause_of(id).is_some() => Reason::Unreduced,
                 None => Reason::NotTried(stopped),
             };
-            dropped.push(Dropped {
-                name: name.clone(),
-                reason,
-                confirmed_by_run: *confirmed_by_run,
-            });
+            dropped.push(Dropped { name: name.clone(), reason, confirmed_by_run });
         }
 
         dropped.extend(stands_for.iter().map(|name| Dropped {
@@ -129,10 +125,9 @@ fn tell_apart(defects: &mut [DefectReport]) {
         defect.cause.location.as_ref()?.function_unlike(&others).filter(|it| it != function)
     };
     let functions: Vec<_> = defects.iter().map(own).collect();
-    defects
-        .iter_mut()
-        .zip(functions)
-        .for_each(|(defect, function)| defect.cause.own_function = function);
+    for (defect, function) in defects.iter_mut().zip(functions) {
+        defect.cause.own_function = function;
+    }
 }
 
 /// What became of each defect that was confirmed under a number which the list no longer has.
@@ -141,12 +136,8 @@ fn withdrawn(store: &Store, defects: &[DefectReport]) -> BTreeMap<u32, String> {
         store.entries.iter().enumerate().filter_map(|(id, entry)| Some((entry.number?, id)));
     let gone =
         numbered.filter(|(number, _)| defects.iter().all(|it| it.number != *number as usize));
-    let why = |id: usize| match store
-        .grouping
-        .cause_of(id)
-        .filter(|it| is_listed(store, it))
-        .and_then(|it| it.number)
-    {
+    let number_of = |id| store.grouping.cause_of(id).filter(|it| is_listed(store, it))?.number;
+    let why = |id: usize| match number_of(id) {
         Some(other) => format!("it has the cause of defect {other:03}"),
         None => why_dropped(store, id)
             .map_or_else(|| "its cause is no longer confirmed".to_owned(), |it| it.to_string()),

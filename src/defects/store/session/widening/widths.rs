@@ -55,12 +55,8 @@ fn sort(old: Sort, factor: u32) -> Sort {
 fn scale_sorts(command: &mut Command, factor: u32) -> Option<()> {
     let scale = |old: &mut Sort| *old = sort(*old, factor);
     let define = |definition: &mut Definition| {
-        definition
-            .parameters
-            .iter_mut()
-            .map(|(_, sort)| sort)
-            .chain([&mut definition.sort])
-            .for_each(scale);
+        definition.parameters.iter_mut().for_each(|(_, sort)| scale(sort));
+        scale(&mut definition.sort);
     };
     match command {
         Command::Declare(declared) => {
