@@ -99,7 +99,7 @@ fn a_budget_ends_a_reduction_with_a_script_that_is_still_slow() {
         Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"))
             .current_dir(folder.path())
             .args("reduce in.smt2 --keep slow --target z3str3 --reference cvc4".split(' '))
-            .args("--confirm-limit 0s --jobs 1 --out out.smt2 --json".split(' '))
+            .args("--any-cause --confirm-limit 0s --jobs 1 --out out.smt2 --json".split(' '))
             .args(["--limit", &option(limit), "--budget", &option(budget)])
             .output()
             .expect("the program starts")

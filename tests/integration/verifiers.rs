@@ -80,18 +80,20 @@ fn a_reduction_names_the_cause_that_it_keeps_and_expands_no_definition() {
 
 #[test]
 fn a_matrix_ranks_options_and_takes_no_refusal_for_a_success() {
-    let folder = Folder::new(QUICK, &["z3@5.5.0", "cvc5@1.4.2"]);
-    folder.write("b.smt2", "(declare-const f (=> Int Bool))(assert (select f 7))(check-sat)");
+    let arrow = "(declare-const f (=> Int Bool))(assert (select f 7))(check-sat)";
+    let folder = Folder::new(arrow, &["z3@5.5.0", "cvc5@1.4.2"]);
+    let axiom = "(declare-fun f (Int) Int)(assert (forall ((x Int)) (< 1 (f x))))(check-sat)";
+    folder.write("b.smt2", axiom);
     folder.write("c.smt2", "(declare-const p Bool)(assert ((_ at-most 1) p p))(check-sat)");
 
     let said = folder.run(
         "matrix a.smt2 b.smt2 c.smt2 --solver cvc5@1.4.2 --solver z3@5.5.0 \
-         --solver 'z3@5.5.0 rlimit=1' --out m",
+         --solver 'z3@5.5.0 smt.mbqi=false smt.auto_config=false' --out m",
     );
 
-    let find_row = |solver: &str| said.rfind(&format!("\n| {solver} |")).expect(solver);
-    assert!(find_row("z3@5.5.0") < find_row("cvc5@1.4.2"), "{said}");
-    assert!(find_row("cvc5@1.4.2") < find_row("z3@5.5.0 rlimit=1"), "{said}");
+    let rows = ["\n| z3@5.5.0 | 3 |", "smt.auto_config=false | 2 |", "\n| cvc5@1.4.2 | 1 |"];
+    has(&said, &rows);
+    assert!(rows.map(|it| said.find(it)).is_sorted(), "{said}");
     assert!(!said.contains("regression"), "{said}");
     assert!(folder.path("m/cdf.pdf").is_file());
 }
@@ -100,11 +102,12 @@ fn a_matrix_ranks_options_and_takes_no_refusal_for_a_success() {
 fn queries_that_are_slow_only_together_are_a_defect() {
     let query = |number: u32| {
         format!(
-            "(push 1)(declare-const x Float32)(assert (= x ((_ to_fp 8 24) RNE {number}.5)))\
-             (assert (fp.isNormal (fp.div RNE x (fp.mul RNE x x))))(check-sat)(pop 1)"
+            "(push 1)(declare-const x Float32)(declare-const y Float32)\
+             (assert (= y (fp.mul RNE x x)))\
+             (push 1)(assert (= x ((_ to_fp 8 24) RNE {number}.5)))(check-sat)(pop 2)"
         )
     };
-    let script: String = (1..=60).map(query).collect();
+    let script: String = (1..=200).map(query).collect();
     let folder = Folder::new(&script, &["z3@5.5.0", "bitwuzla@0.10.0"]);
 
     let said = folder.run(

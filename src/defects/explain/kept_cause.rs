@@ -3,7 +3,6 @@
 
 use std::time::Duration;
 
-use super::component::Component;
 use super::location::LEAST_SAMPLES;
 use super::stacks::Stacks;
 use crate::defects::oracle::OracleError;
@@ -109,8 +108,8 @@ impl<'a> KeptCause<'a> {
         Ok(())
     }
 
-    /// Keeps the component, and half of the looping function's share. `sample` gives the target's
-    /// stacks within a limit.
+    /// Keeps half of the looping function's share. Which function leads is no test, because noise
+    /// decides that where two theories take turns. `sample` gives the target's stacks within a limit.
     pub(crate) fn keep_place(
         &mut self,
         query: &Script,
@@ -122,12 +121,10 @@ impl<'a> KeptCause<'a> {
         let Some(function) = function.map(str::to_owned) else { return Ok(()) };
 
         let least_share = stacks.share(&function) / 2.0;
-        let component = Component::stuck_in(&stacks);
 
         self.clauses.push(format!("the target is stuck in {function}"));
         self.conditions.push(Condition::new(move |script, _| {
-            let stacks = sample(script, limit)?;
-            Ok(stacks.share(&function) >= least_share && Component::stuck_in(&stacks) == component)
+            Ok(sample(script, limit)?.share(&function) >= least_share)
         }));
         Ok(())
     }

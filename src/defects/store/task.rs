@@ -175,6 +175,9 @@ impl Store {
 
         match recorded {
             Err(error) if !error.is_interrupt() => Err(error),
+            _ if self.entries[id].found.is_stray => Ok(self
+                .describe_result(step, id)
+                .map(|it| format!("a step of its reduction: {it}"))),
             _ => Ok(self.describe_result(step, id)),
         }
     }

@@ -11,7 +11,7 @@ use std::time::Instant;
 
 use super::rounds::Rounds;
 use super::solvers::Build;
-use crate::defects::compare::{Compared, Pair};
+use crate::defects::compare::{Compared, Pair, Verdict};
 use cures::Speed;
 use msf_solvers::solver::process::Interrupt;
 
@@ -69,10 +69,15 @@ fn try_options(
         // An option's effect is only advice, and rates would take most of its time.
         let rounds = Rounds { compares_rates: false, ..*rounds };
         let with_option = rounds.compare(builds, &|_| Ok(()), halt)?;
+
+        // The last rounds only settle the hardest queries, so a cut comparison says most of it.
+        let settled = with_option.queries.len() - with_option.count(Verdict::Unsettled);
+        if 2 * settled > compared.queries.len() || !halt.is_set() {
+            compared.add_option(&option, &with_option);
+        }
         if halt.is_set() {
             return Ok(Progress::Cut);
         }
-        compared.add_option(&option, &with_option);
     }
     Ok(Progress::Finished)
 }

@@ -9,6 +9,7 @@ use super::query::restore_diagnosis;
 use super::{Analysis, Finding, Result, SAMPLED};
 use crate::defects::explain::stacks::Shares;
 use crate::defects::known::{Modulo, Pattern};
+use crate::defects::oracle::judge::Source;
 use crate::defects::reduce::concatenations::flattened;
 use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
 use crate::defects::reduce::{Ended, Reduction, reduce};
@@ -64,9 +65,12 @@ impl Analysis<'_> {
 
         match attempt {
             Ok(mut attempt) => {
-                // Each stray needs a reduction too, so a query gets one, and that gets none.
-                let stray =
-                    attempt.stray.take().filter(|_| is_first && entry.found.part_of.is_none());
+                // Each stray needs a reduction too, so a query gets one, and that gets none. The
+                // time of a comparison is for the causes of its queries.
+                let has_time = self.thresholds.source == Source::User;
+                let may_stray = has_time && is_first && entry.found.part_of.is_none();
+                let stray = attempt.stray.take().filter(|_| may_stray);
+
                 let fact = analysis.conclude(entry, attempt, query.map(|_| &cause[..]))?;
                 Ok(Some(Finding { fact, parts: stray.into_iter().collect() }))
             }

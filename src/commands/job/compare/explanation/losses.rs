@@ -12,7 +12,7 @@ use crate::commands::job::triage::{Extent, Given, Loss, TriageRequest, triaged};
 use crate::defects::compare::{Change, Compared, Pair, Row, Run};
 use crate::defects::oracle::judge::thresholds::{clearly_within, still_slower_than};
 use crate::defects::oracle::prover::Prover;
-use crate::defects::reports::{DefectReport, Doubt, Dropped, Member, Reason};
+use crate::defects::reports::{DefectReport, Doubt, Dropped, Reason};
 use crate::defects::results::script_files_of;
 use crate::defects::store::views::{CLUSTERS, REPORT};
 use msf_solvers::solver::process::Interrupt;
@@ -93,8 +93,8 @@ pub(super) fn triage(
 
     for row in &mut losses {
         // A query with two causes is excused only if both are.
-        let is_own = |member: &Member| member.path == row.path && !member.is_stray;
-        let causes = list.defects.iter().filter(|it| it.members.iter().any(is_own));
+        let causes =
+            list.defects.iter().filter(|it| it.members.iter().any(|it| it.path == row.path));
         let decisions: Option<Vec<_>> = causes.map(|it| list.marked.get(&it.number)).collect();
         let of_change = row.change.and_then(|it| list.marked.get(&it));
         decisions.and(of_change).inspect(|decision| row.excuse(decision));
