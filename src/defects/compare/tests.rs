@@ -82,7 +82,7 @@ fn a_difference_that_another_name_removes_or_that_is_near_the_limit_is_unstable(
     assert_eq!(outcome.verdict, Verdict::Unstable);
     assert_eq!(
         outcome.detail,
-        "of 2 renamings and orders, new succeeds on 2 and sat on 2 within 5 s (p = 1.000)"
+        "of 2 renamings and orders, new succeeds on 2 and sat on 2 within 5.00 s (p = 1.000)"
     );
 
     assert_eq!(judge(HANGS, SAT.taking(4.0)).verdict, Verdict::Unstable);

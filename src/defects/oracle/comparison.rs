@@ -56,11 +56,10 @@ impl Comparison {
     pub(crate) fn describe_rates(&self, name: &str) -> String {
         let Comparison { other, forms, limit_seconds, target_fails, other_fails, .. } = self;
         format!(
-            "of {forms} {}, {name} succeeds on {} and {other} on {} within {} s ({})",
+            "of {forms} {}, {name} succeeds on {} and {other} on {} within {limit_seconds:.2} s ({})",
             self.name_forms(),
             forms - target_fails,
             forms - other_fails,
-            round_seconds(*limit_seconds),
             self.describe_chance()
         )
     }

@@ -11,11 +11,17 @@ use msf_smt::smtlib::term::{Head, TermId, Terms};
 
 /// The pass over the levels is quick enough for a shorter spine.
 const SHORTEST_SPINE: usize = 8;
+/// The first levels come first, because they take most of a wide script in few steps.
+const LEVEL_BEFORE_SPINE: usize = 1;
 
 impl Search<'_> {
     /// Drops terms of the *spine*, which is the longest path from a root to a leaf, halves first.
     /// That shortens chains of hypotheses, of `let`s and of definitions alike.
-    pub(super) fn shorten_spine(&mut self) -> Result<(), Stop> {
+    pub(super) fn shorten_spine_below(&mut self, level: usize) -> Result<(), Stop> {
+        if level != LEVEL_BEFORE_SPINE {
+            return Ok(());
+        }
+
         loop {
             let draft = self.draft();
             let edits = skip_spine(&draft.script);

@@ -32,7 +32,6 @@ impl Search<'_> {
             let before = self.size().bytes;
             self.keep_core()?;
             self.drop_unused_signatures()?;
-            self.shorten_spine()?;
             self.simplify_formulas()?;
             if self.size().bytes >= before - before / 10 {
                 return Ok(());
@@ -46,6 +45,7 @@ impl Search<'_> {
         let kinds = [StandIn::Constant, StandIn::Argument];
         let (mut level, mut sliced_at) = (0, self.size().tokens);
         while self.simplify_level(level, Some(Sort::BOOL), &kinds)? {
+            self.shorten_spine_below(level)?;
             level += 1;
             if self.size().tokens < sliced_at - sliced_at / 4 {
                 self.keep_core()?;

@@ -22,11 +22,10 @@ const MOST_VISITED: usize = 500;
 impl Search<'_> {
     /// One pass over the levels of the terms, from the roots down.
     pub(super) fn simplify_terms(&mut self) -> Result<(), Stop> {
-        self.shorten_spine()?;
-
         let mut level = 0;
         while self.simplify_level(level, None, &StandIn::ALL)? {
             self.drop_neutral_constants()?;
+            self.shorten_spine_below(level)?;
             level += 1;
         }
         self.simplify_occurrences()

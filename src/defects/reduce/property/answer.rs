@@ -65,6 +65,7 @@ impl RunLimit {
 
 /// A candidate of a large query gets twice the time of the last accepted one, and this.
 const QUICK_MARGIN: Duration = Duration::from_millis(30);
+const MANY_TOKENS: u64 = 2000;
 
 /// The property that the target answers as it does, and the reference too.
 #[derive(Debug)]
@@ -108,8 +109,9 @@ impl<'a> KeptAnswer<'a> {
             Some(it) => unsettled.ask(it, script, unsettled.limit, interrupt)?.0,
             None => Vec::new(),
         };
+        let is_large = has_many_assertions(script) || script.tokens() > MANY_TOKENS;
         unsettled.quick_limit =
-            (keeps == Keeps::Result && has_many_assertions(script)).then(|| unsettled.limit.into());
+            (keeps == Keeps::Result && is_large).then(|| unsettled.limit.into());
         unsettled.query = telling_query(&answers, &others);
         let answer = answers
             .get(unsettled.query)
