@@ -56,8 +56,12 @@ impl Search<'_> {
     /// Replaces what cannot just be dropped: a tactic, assumptions, and a recursive definition.
     pub(super) fn simplify_commands(&mut self) -> Result<(), Stop> {
         for need in Need::all_of(self.best()) {
-            if matches!(need, Need::Tactic(_) | Need::Assumptions | Need::Recursion) {
-                self.first([need.removed_from(self.best())])?;
+            let without = need.removed_from(self.best());
+            match need {
+                // Assertions take more commands than assumptions, so that script is no smaller.
+                Need::Assumptions => _ = self.attempt_wholly(&without)?,
+                Need::Tactic(_) | Need::Recursion => _ = self.attempt(without)?,
+                _ => {}
             }
         }
         Ok(())

@@ -102,11 +102,11 @@ impl Search<'_> {
     }
 }
 
-/// The subterms of all assertions and definitions, by their distance from the root that is nearest.
+/// The subterms of all commands, by their distance from the root that is nearest.
 pub(crate) fn levels(script: &Script) -> Vec<Vec<TermId>> {
     let mut seen = vec![false; script.terms.len()];
-    let definitions = script.commands.iter().filter(|it| it.is_definition());
-    let roots = script.assertions().chain(definitions.flat_map(Command::terms));
+    let others = script.commands.iter().filter(|it| !matches!(it, Command::Assert(_)));
+    let roots = script.assertions().chain(others.flat_map(Command::terms));
     let mut queue: VecDeque<(TermId, usize)> = roots.map(|root| (root, 0)).collect();
     let mut levels: Vec<Vec<TermId>> = Vec::new();
     while let Some((term, level)) = queue.pop_front() {

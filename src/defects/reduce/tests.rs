@@ -405,6 +405,19 @@ fn a_definition_stays_while_a_term_that_it_names_is_used() {
 }
 
 #[test]
+fn assumptions_are_asserted_or_else_reduced_in_their_place() {
+    let script = script_of(
+        "(declare-const n Int)(check-sat-assuming ((let ((m (+ n 5))) (and (< 3 m) (< m 77)))))",
+    );
+
+    for (words, command) in [([" 77)", ""], "(assert"), ([" 77)", "assuming"], "assuming")] {
+        let reduction = reduced(&script, &Words::new(&words), Strategy::Levels, 1);
+        let text = text_of(&reduction.expect("the input has it").script);
+        assert!(text.contains(command) && text.contains("(< 0 77)"), "{text}");
+    }
+}
+
+#[test]
 fn a_long_chain_of_hypotheses_goes_in_few_steps() {
     let declare = |number| format!("(declare-const h{number} Bool)");
     let declarations = (0..200).map(declare).collect::<Vec<_>>().concat();
