@@ -28,6 +28,7 @@ fn a_crash_that_needs_size_fails_a_triage_and_is_shown_small() {
     assert!(page.len() < 4000 && !page.contains("secret"), "{page}");
     has(&folder.read("out/hunt/findings/001/grow.py"), &["re.opt"]);
 
+    has(&folder.ends(1, "regress out --target z3@5.5.0"), &["FAIL"]);
     has(&folder.run(&format!("{triage} --known out --out again")), &["(known)"]);
 }
 

@@ -3,8 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use super::input::read_unchanged;
+use anyhow::Context;
+
 use crate::defects::decisions::Decisions;
+use msf_smt::text::read_settings;
 
 const FILE: &str = "mulstringfuzz-decisions.toml";
 
@@ -42,7 +44,8 @@ impl DecisionsFile {
 }
 
 pub(super) fn read(path: &Path) -> anyhow::Result<Decisions> {
-    Decisions::parse(path, read_unchanged(path)?)
+    let text = read_settings(path).with_context(|| format!("cannot read {}", path.display()))?;
+    Decisions::parse(path, text)
 }
 
 /// The library and experiments have none.

@@ -8,6 +8,8 @@ use super::earlier::{Earlier, find_decision};
 use super::news::New;
 use crate::commands::gate::Gate;
 use crate::defects::guard::recheck::KnownDefect;
+use crate::defects::hunt::unchecked::{SuspectRow, Unchecked, read_outcome};
+use crate::defects::oracle::suspicion::Suspicion;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::withdrawn_in;
@@ -16,6 +18,7 @@ use crate::fuzzing::record::format::Summary;
 use crate::fuzzing::run::{StopReason, Templates};
 use crate::report::junit::{Case, Outcome, junit};
 use msf_smt::template::EXAMPLE_SIZE;
+use msf_solvers::solver::answer::Answer;
 use msf_support::markdown::{code, fenced, plain};
 use msf_support::number::counted;
 use msf_support::storage::{RunDirectory, names, read_json};
@@ -78,17 +81,33 @@ pub(super) fn write(
     Ok(run.write("junit.xml", short(&junit("fuzz", &page.cases)).as_bytes())?)
 }
 
-/// A search has no end, so what its budget leaves unexamined is no gap.
+/// A search has no end, so what its budget leaves unexamined is no gap. But it does not pass
+/// if it has seen the target fail, and has looked at nothing of that.
 pub(super) fn sum_up_search(run: &Path, summary: &Summary) -> Gate {
     let has_checked =
         summary.evaluations > summary.invalid || count_templates(run).is_some_and(|it| it > 0);
 
     let gap = if summary.stop_reason == StopReason::Crashes.name() {
         Some("a solver crashes on nearly all scripts, which ended the search")
+    } else if summary.aftermath.hunt.is_some() && has_only_unchecked_faults(run).unwrap_or(true) {
+        Some("the budget ended before any crash or contradiction was checked; --resume does that")
     } else {
         (!has_checked).then_some("the search ended before the target had run any script")
     };
     Gate { has_found: false, has_checked, gaps: gap.into_iter().map(str::to_owned).collect() }
+}
+
+fn has_only_unchecked_faults(run: &Path) -> anyhow::Result<bool> {
+    let is_fault = |it: &&SuspectRow| match it.suspicion {
+        Suspicion::Crash => it.target_result == Answer::Crash(String::new()).name(),
+        suspicion => suspicion == Suspicion::Contradiction,
+    };
+    let count_faults = |suspects: &[SuspectRow]| suspects.iter().filter(is_fault).count();
+
+    let outcome = read_outcome(run)?;
+    let unchecked = count_faults(&Unchecked::of_run(run, &outcome)?.suspects);
+    let all = count_faults(&SuspectRow::read_all(run)?);
+    Ok(outcome.defects.is_empty() && unchecked > 0 && unchecked == all)
 }
 
 fn count_templates(run: &Path) -> Option<u64> {

@@ -104,6 +104,8 @@ fn scripts_of(parts: &[Part]) -> anyhow::Result<Vec<PathBuf>> {
         if part.kind == PathKind::Run && !hunt.is_empty() {
             let [target, _] = read_labels(&part.path)?;
             files.extend(scripts_of(&hunt)?.into_iter().filter(|it| suite::is_about(it, &target)));
+        } else if part.kind == PathKind::Triage {
+            files.extend(scripts_of(&hunt)?);
         }
     }
     Ok(files)

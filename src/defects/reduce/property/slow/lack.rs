@@ -108,6 +108,10 @@ impl Slow<'_> {
                 timed.cpu_seconds
             )));
         }
+        if let Answer::Crash(_) = timed.answer {
+            return Ok(Err(format!("{target} ends in a {}", timed.answer)));
+        }
+
         let (answer, seconds, limit) =
             (&timed.answer, timed.cpu_seconds, round_seconds(self.settings.limit.as_secs_f64()));
         Ok(Err(format!(
