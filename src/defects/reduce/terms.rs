@@ -32,8 +32,8 @@ impl Search<'_> {
     }
 
     /// Simplifies the terms of one level, or those of one sort, and says whether there is such a
-    /// level. It drops arguments, halves first. Then it replaces all terms together: of several ways
-    /// for each, all first ways, then all second ways…
+    /// level. It replaces all terms together: of several ways for each, all first ways, then all
+    /// second ways… Once no constant has taken a term's place, it drops arguments, halves first.
     pub(super) fn simplify_level(
         &mut self,
         level: usize,
@@ -47,12 +47,6 @@ impl Search<'_> {
         terms.retain(|&term| sort.is_none_or(|sort| draft.script.terms.sort(term) == sort));
 
         let mut made: Vec<Edit> = Vec::new();
-        for &term in terms.iter().filter(|&&it| takes_any_number(draft.script.terms.parts(it))) {
-            let places = 0..draft.script.terms.arguments(term).len();
-            let edits: Vec<Edit> = places.map(|place| Edit::DropArgument(term, place)).collect();
-            self.make_on_top(&draft, &mut made, &edits)?;
-        }
-
         for kind in kinds {
             let ways: Vec<Vec<Edit>> =
                 terms.iter().map(|&term| kind.edits(&mut draft, term)).collect();
@@ -63,8 +57,30 @@ impl Search<'_> {
                 let batch: Vec<Edit> = batch.filter(|it| !done.contains(&it.subject())).collect();
                 self.make_on_top(&draft, &mut made, &batch)?;
             }
+
+            if *kind == StandIn::Constant {
+                self.drop_arguments(&draft, &mut made, &terms)?;
+            }
         }
         Ok(true)
+    }
+
+    fn drop_arguments(
+        &mut self,
+        draft: &Draft,
+        made: &mut Vec<Edit>,
+        level: &[TermId],
+    ) -> Result<(), Stop> {
+        let terms = &draft.script.terms;
+        let replaced: FxHashSet<_> = made.iter().map(|it| it.subject()).collect();
+        let stays = |term| !replaced.contains(&Edit::Replace(term, term).subject());
+
+        for &term in level.iter().filter(|&&it| takes_any_number(terms.parts(it)) && stays(it)) {
+            let places = 0..terms.arguments(term).len();
+            let edits: Vec<Edit> = places.map(|place| Edit::DropArgument(term, place)).collect();
+            self.make_on_top(draft, made, &edits)?;
+        }
+        Ok(())
     }
 
     /// Terms that stand in several places: each place by itself, since all together could not be

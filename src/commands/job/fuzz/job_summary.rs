@@ -82,7 +82,7 @@ pub(super) fn write(
 }
 
 /// A search has no end, so what its budget leaves unexamined is no gap. But it does not pass
-/// if it has seen the target fail, and has looked at nothing of that.
+/// if it has seen the target fail, and its time has ended before any finding.
 pub(super) fn sum_up_search(run: &Path, summary: &Summary) -> Gate {
     let has_checked =
         summary.evaluations > summary.invalid || count_templates(run).is_some_and(|it| it > 0);
@@ -90,7 +90,7 @@ pub(super) fn sum_up_search(run: &Path, summary: &Summary) -> Gate {
     let gap = if summary.stop_reason == StopReason::Crashes.name() {
         Some("a solver crashes on nearly all scripts, which ended the search")
     } else if summary.aftermath.hunt.is_some() && has_only_unchecked_faults(run).unwrap_or(true) {
-        Some("the budget ended before any crash or contradiction was checked; --resume does that")
+        Some("the budget has left a crash or a contradiction unchecked, which --resume checks")
     } else {
         (!has_checked).then_some("the search ended before the target had run any script")
     };
@@ -98,16 +98,14 @@ pub(super) fn sum_up_search(run: &Path, summary: &Summary) -> Gate {
 }
 
 fn has_only_unchecked_faults(run: &Path) -> anyhow::Result<bool> {
-    let is_fault = |it: &&SuspectRow| match it.suspicion {
+    let is_fault = |it: &SuspectRow| match it.suspicion {
         Suspicion::Crash => it.target_result == Answer::Crash(String::new()).name(),
         suspicion => suspicion == Suspicion::Contradiction,
     };
-    let count_faults = |suspects: &[SuspectRow]| suspects.iter().filter(is_fault).count();
 
     let outcome = read_outcome(run)?;
-    let unchecked = count_faults(&Unchecked::of_run(run, &outcome)?.suspects);
-    let all = count_faults(&SuspectRow::read_all(run)?);
-    Ok(outcome.defects.is_empty() && unchecked > 0 && unchecked == all)
+    let unchecked = Unchecked::of_run(run, &outcome)?.suspects;
+    Ok(outcome.defects.is_empty() && unchecked.iter().any(is_fault))
 }
 
 fn count_templates(run: &Path) -> Option<u64> {
