@@ -165,13 +165,16 @@ impl Identity {
         let compare = |part: fn(&Identity) -> &Option<String>| {
             Some(part(self).as_ref()? == part(other).as_ref()?)
         };
+        // One change can make both a small script slow and a template.
+        if let Some(is_same) = compare(|it| &it.changed_function) {
+            return is_same;
+        }
         if !self.has_kind_of(other) {
             return false;
         }
 
         // Load can move a loop's repeating caller, but not a message.
-        let by_message = compare(|it| &it.fault).filter(|_| self.kind != GROWING);
-        if let Some(is_same) = compare(|it| &it.changed_function).or(by_message) {
+        if let Some(is_same) = compare(|it| &it.fault).filter(|_| self.kind != GROWING) {
             return is_same;
         }
         if compare(|it| &it.shape) == Some(true) || compare(|it| &it.cure) == Some(true) {
@@ -306,6 +309,10 @@ mod tests {
         assert!(!is_same(
             "shape = '1'; changed-function = 'a'",
             "shape = '1'; changed-function = 'b'"
+        ));
+        assert!(is_same(
+            "kind = 'slow'; changed-function = 'a'",
+            "kind = 'growing'; changed-function = 'a'"
         ));
         assert!(!is_same("", ""), "nothing is known of either");
     }

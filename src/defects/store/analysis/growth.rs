@@ -6,7 +6,8 @@ use super::{Analysis, Result};
 use crate::defects::growth::{Demand, Growing};
 use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::verification::Trust;
-use crate::defects::store::event::Explained;
+use crate::defects::store::event::{Explained, Form};
+use crate::defects::store::operators::Operators;
 use crate::defects::store::signature::{Pairing, Signature};
 
 impl Analysis<'_> {
@@ -29,6 +30,17 @@ impl Analysis<'_> {
 
         let cures = analysis.find_cures(&script, signature, functions, diagnosis.as_ref())?;
         Ok(Explained { cures, diagnosis, onset, ..Explained::default() })
+    }
+
+    /// The form of a reduced template, with the changed functions that it runs.
+    pub(in crate::defects::store) fn describe_template(self, growing: Growing) -> Result<Form> {
+        let changes = self.find_changes(&growing.script(), &Operators::new())?;
+
+        let mut form = Form::of_template(growing);
+        if let Some(signature) = &mut form.signature {
+            signature.changes = changes;
+        }
+        Ok(form)
     }
 
     /// A growth defect has its own limits. A release or option that is only slower by a constant

@@ -152,7 +152,10 @@ impl Session {
             growing.add_places(explainer);
         }
 
-        let form = Form::of_template(growing);
+        let form = match self.analysis(work).describe_template(growing.clone()) {
+            Err(OracleError::Interrupted) => Form::of_template(growing),
+            described => described?,
+        };
         Ok(Fact::Reduced(Box::new(Reduced { form, unfinished, ..Reduced::default() })))
     }
 
@@ -176,7 +179,7 @@ impl Session {
         };
 
         let second = self.confirm_growth(&larger, 1, work)?;
-        let form = Form::of_template(larger);
+        let form = self.analysis(work).describe_template(larger)?;
         work.facts.push(Fact::Reduced(Box::new(Reduced { form, ..Reduced::clone(reduced) })));
         Ok(second)
     }
