@@ -310,10 +310,13 @@ mod tests {
             "shape = '1'; changed-function = 'a'",
             "shape = '1'; changed-function = 'b'"
         ));
-        assert!(is_same(
-            "kind = 'slow'; changed-function = 'a'",
-            "kind = 'growing'; changed-function = 'a'"
-        ));
         assert!(!is_same("", ""), "nothing is known of either");
+
+        let [slow, growing] = [SLOW, GROWING].map(|kind| Identity {
+            kind: kind.to_owned(),
+            changed_function: Some("a".to_owned()),
+            ..Identity::default()
+        });
+        assert!(slow.is_same_as(&growing));
     }
 }
