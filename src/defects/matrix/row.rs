@@ -137,8 +137,8 @@ impl Row {
             let cells = runs.iter().map(|run| run.at(query)).collect();
             Row::of_query(name, cells, provers, measure, &losses)
         };
-        let mut rows: Vec<Row> =
-            (0..runs.iter().map(|run| run.cells.len()).max().unwrap_or(1)).map(at).collect();
+        let count = runs.iter().map(|run| run.cells.len()).max().unwrap_or(1);
+        let mut rows: Vec<Row> = (0..count).map(at).collect();
         let is_open = |cell: &Cell| matches!(cell.verdict, Verdict::GivesUp | Verdict::Unclear);
         if rows.len() > 1 && rows[0].cells.iter().all(is_open) && has_warm_up(script) {
             rows.remove(0);
@@ -164,7 +164,6 @@ impl Row {
         row.compare_optima(runs, provers);
 
         let answers = |run: &Run, query| run.cell(query).verdict == Verdict::Answers;
-        let count = runs.iter().map(|run| run.cells.len()).max().unwrap_or(1);
         let decided =
             Vec::from_iter((0..count).filter(|&it| runs.iter().any(|run| answers(run, it))));
         let is_ended = |cell: &Cell| !matches!(cell.verdict, Verdict::Slow | Verdict::Fails);

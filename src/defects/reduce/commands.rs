@@ -56,11 +56,12 @@ impl Search<'_> {
     /// Replaces what cannot just be dropped: a tactic, assumptions, and a recursive definition.
     pub(super) fn simplify_commands(&mut self) -> Result<(), Stop> {
         for need in Need::all_of(self.best()) {
-            let without = need.removed_from(self.best());
             match need {
                 // Assertions take more commands than assumptions, so that script is no smaller.
-                Need::Assumptions => _ = self.attempt_wholly(&without)?,
-                Need::Tactic(_) | Need::Recursion => _ = self.attempt(without)?,
+                Need::Assumptions => _ = self.attempt_wholly(&need.removed_from(self.best()))?,
+                Need::Tactic(_) | Need::Recursion => {
+                    self.attempt(need.removed_from(self.best()))?;
+                }
                 _ => {}
             }
         }

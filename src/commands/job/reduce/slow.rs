@@ -149,10 +149,11 @@ impl Workshop<'_> {
         let property = self.property(target, reference, settings).showing(symptom);
         let dialect = args.dialect.unwrap_or(target.dialect());
 
-        let releases = self.find_releases(reference, target)?;
+        let releases;
         let cause = if is_memory || args.any_cause {
             Vec::new()
         } else {
+            releases = self.find_releases(reference, target)?;
             self.keep_cause(&property, target, &releases)?
         };
         let Some(reduction) = self.reduce(&Keeping::new(&property, &cause), dialect)? else {
