@@ -55,7 +55,12 @@ impl Fuzzed {
     pub(crate) fn sum_up(&self, only_regressions: bool) -> Gate {
         let has_found =
             if only_regressions { self.failures.regressions > 0 } else { self.failures.all > 0 };
-        Gate { has_found, ..job_summary::sum_up_search(&self.root, &self.summary) }
+        let has_unchecked_fault = self.failures.has_unchecked_fault;
+
+        Gate {
+            has_found,
+            ..job_summary::sum_up_search(&self.root, &self.summary, has_unchecked_fault)
+        }
     }
 }
 

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::likeness::Likeness;
 use super::outcome::{Outcome, names as hunt_names};
 use crate::defects::oracle::suspicion::Suspicion;
+use msf_solvers::solver::answer::Answer;
 use msf_support::storage::rendered::write_if_changed;
 use msf_support::storage::{RecordError, names, read_json, read_rows, table};
 
@@ -34,6 +35,14 @@ impl SuspectRow {
     /// What the suspect is called: its path in the run directory.
     pub(crate) fn name(&self) -> String {
         format!("{}/{:06}.smt2", names::SUSPECTS, self.id)
+    }
+
+    /// Whether the target has crashed or contradicted the reference, which is more than a doubt.
+    pub(crate) fn is_fault(&self) -> bool {
+        match self.suspicion {
+            Suspicion::Crash => self.target_result == Answer::Crash(String::new()).name(),
+            suspicion => suspicion == Suspicion::Contradiction,
+        }
     }
 
     /// Those of the run in `root`, in the order in which they were found.

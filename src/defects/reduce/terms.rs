@@ -23,8 +23,14 @@ impl Search<'_> {
     /// One pass over the levels of the terms, from the roots down.
     pub(super) fn simplify_terms(&mut self) -> Result<(), Stop> {
         let mut level = 0;
+        let mut tidied = None;
+
         while self.simplify_level(level, None, &StandIn::ALL)? {
-            self.drop_neutral_constants()?;
+            // Only an accepted step leaves new constants behind.
+            if tidied != Some(self.tally().accepted) {
+                self.drop_neutral_constants()?;
+                tidied = Some(self.tally().accepted);
+            }
             self.shorten_spine_below(level)?;
             level += 1;
         }

@@ -10,7 +10,7 @@ use super::news::{self, Pair};
 use crate::commands::job::decisions::in_force;
 use crate::commands::job::recorded::read_labels;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::defects::hunt::unchecked::Unchecked;
+use crate::defects::hunt::unchecked::{SuspectRow, Unchecked};
 use crate::defects::identity::Identity;
 use crate::defects::store::views::{LIST, Tally};
 use crate::fuzzing::record::format::{Aftermath, Summary};
@@ -24,6 +24,8 @@ pub(crate) struct Failures {
     /// New defects and findings in which the target is worse than the reference, and fixed defects
     /// that fail again.
     pub(crate) regressions: usize,
+    /// A crash or a contradiction waits for its check, and the run has no finding.
+    pub(crate) has_unchecked_fault: bool,
 }
 
 /// Completes a run's summary by its triage and hunt, and writes it. `tally` has the counts if the
@@ -44,6 +46,7 @@ pub(in crate::commands::job) fn recount(
     let solvers = read_labels(root)?;
     let (pair, mut new) = (Pair { target: &solvers[0], reference: &solvers[1] }, Vec::new());
     let (mut wrong, mut unreduced) = (0, 0);
+    let mut has_unchecked_fault = false;
     if let Some(outcome) = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))? {
         // The hunt of an older run has findings about helper solvers among the others.
         let own: Vec<&Defect> =
@@ -58,6 +61,8 @@ pub(in crate::commands::job) fn recount(
         aftermath.alike_findings = Some(outcome.alike_findings() as u64);
         let unchecked = Unchecked::of_run(root, &outcome)?;
         unchecked.write_probable(root)?;
+        has_unchecked_fault =
+            outcome.defects.is_empty() && unchecked.suspects.iter().any(SuspectRow::is_fault);
         aftermath.unjudged_suspects = Some(unchecked.notable as u64);
         aftermath.hunt = Some(names::HUNT.to_owned());
     }
@@ -67,12 +72,13 @@ pub(in crate::commands::job) fn recount(
     let defects = if summary.defects > 0 { news::defects(run, pair)? } else { Vec::new() };
     let slow = defects.iter().filter(|it| it.find_decision().is_none()).count();
     new.extend(defects);
-    job_summary::write(run, summary, new.as_slice(), unreduced, &earlier)?;
+    job_summary::write(run, summary, &new, unreduced, has_unchecked_fault, &earlier)?;
 
     new.retain(|it| it.no_regression.is_none() && it.find_decision().is_none());
     Ok(Failures {
         all: slow + wrong + earlier.returned().count(),
         regressions: new.len() + earlier.regressed().count(),
+        has_unchecked_fault,
     })
 }
 

@@ -8,8 +8,6 @@ use super::earlier::{Earlier, find_decision};
 use super::news::New;
 use crate::commands::gate::Gate;
 use crate::defects::guard::recheck::KnownDefect;
-use crate::defects::hunt::unchecked::{SuspectRow, Unchecked, read_outcome};
-use crate::defects::oracle::suspicion::Suspicion;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::withdrawn_in;
@@ -18,7 +16,6 @@ use crate::fuzzing::record::format::Summary;
 use crate::fuzzing::run::{StopReason, Templates};
 use crate::report::junit::{Case, Outcome, junit};
 use msf_smt::template::EXAMPLE_SIZE;
-use msf_solvers::solver::answer::Answer;
 use msf_support::markdown::{code, fenced, plain};
 use msf_support::number::counted;
 use msf_support::storage::{RunDirectory, names, read_json};
@@ -35,6 +32,7 @@ pub(super) fn write(
     summary: &Summary,
     news: &[New],
     unreduced: usize,
+    has_unchecked_fault: bool,
     earlier: &Earlier,
 ) -> anyhow::Result<()> {
     let (marked, news): (Vec<&New>, Vec<&New>) =
@@ -42,7 +40,7 @@ pub(super) fn write(
     let news = &news[..];
 
     let short = |text: &str| with_short_names(text, &[&summary.target, &summary.reference]);
-    let incomplete = sum_up_search(run.root(), summary).why_incomplete();
+    let incomplete = sum_up_search(run.root(), summary, has_unchecked_fault).why_incomplete();
     let search = match incomplete.clone() {
         Some(why) => Outcome::Failed { why, text: String::new() },
         None if summary.is_final() => Outcome::Passed,
@@ -83,29 +81,18 @@ pub(super) fn write(
 
 /// A search has no end, so what its budget leaves unexamined is no gap. But it does not pass
 /// if it has seen the target fail, and its time has ended before any finding.
-pub(super) fn sum_up_search(run: &Path, summary: &Summary) -> Gate {
+pub(super) fn sum_up_search(run: &Path, summary: &Summary, has_unchecked_fault: bool) -> Gate {
     let has_checked =
         summary.evaluations > summary.invalid || count_templates(run).is_some_and(|it| it > 0);
 
     let gap = if summary.stop_reason == StopReason::Crashes.name() {
         Some("a solver crashes on nearly all scripts, which ended the search")
-    } else if summary.aftermath.hunt.is_some() && has_only_unchecked_faults(run).unwrap_or(true) {
+    } else if has_unchecked_fault {
         Some("the budget has left a crash or a contradiction unchecked, which --resume checks")
     } else {
         (!has_checked).then_some("the search ended before the target had run any script")
     };
     Gate { has_found: false, has_checked, gaps: gap.into_iter().map(str::to_owned).collect() }
-}
-
-fn has_only_unchecked_faults(run: &Path) -> anyhow::Result<bool> {
-    let is_fault = |it: &SuspectRow| match it.suspicion {
-        Suspicion::Crash => it.target_result == Answer::Crash(String::new()).name(),
-        suspicion => suspicion == Suspicion::Contradiction,
-    };
-
-    let outcome = read_outcome(run)?;
-    let unchecked = Unchecked::of_run(run, &outcome)?.suspects;
-    Ok(outcome.defects.is_empty() && unchecked.iter().any(is_fault))
 }
 
 fn count_templates(run: &Path) -> Option<u64> {

@@ -34,8 +34,12 @@ impl Analysis<'_> {
 
     /// The form of a reduced template, with the changed functions that it runs.
     pub(in crate::defects::store) fn describe_template(self, growing: Growing) -> Result<Form> {
-        let changes = self.find_changes(&growing.script(), &Operators::new())?;
+        // The script may have megabytes, and only two builds have changed functions.
+        if self.pairing != Pairing::Builds {
+            return Ok(Form::of_template(growing));
+        }
 
+        let changes = self.find_changes(&growing.script(), &Operators::new())?;
         let mut form = Form::of_template(growing);
         if let Some(signature) = &mut form.signature {
             signature.changes = changes;
