@@ -1,4 +1,5 @@
-//! Chooses the two sizes at which a template is profiled.
+//! Chooses the two sizes at which a template is profiled. Callgrind is slow, so it counts at small
+//! sizes, and samples of a whole slow run say which of their loops matter at a large one.
 //!
 //! They are neighbours on a fixed ladder, and counts decide which. So the load on the machine
 //! changes only where the choice begins, and not the chain.

@@ -136,6 +136,7 @@ impl<'a> FuzzRun<'a> {
             offspring.push(Member { template, family, difference, function, counted });
         }
 
+        // The control keeps no population, so all its templates are fresh.
         if self.setup.config.variant.is_guided() {
             self.templates.population.select(offspring);
         } else {

@@ -1,5 +1,8 @@
 //! Whether a solver may be served: what kind of program it is, and whether a child prints what a
 //! new process prints.
+//!
+//! A server is a preloaded library, so it needs a dynamically linked program. A fork copies no
+//! threads or timers, so the solver must start none before it reads its script.
 
 use std::collections::BTreeSet;
 use std::fs::File;
