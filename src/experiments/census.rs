@@ -1,5 +1,11 @@
 //! The census after a search: the causes of its timeouts, and whether other releases of
 //! the target have them too.
+//!
+//! Causes are told apart by replacing their operators with variables, so a count can be wrong:
+//!
+//! - If one cause has all operators of another, a script with both counts only for the smaller.
+//! - A cause that occurs only in the arguments of another is replaced with it, and can be missed.
+//! - A new variable can make a harmless term slow.
 
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -233,7 +233,8 @@ impl Variant {
         self.has_niches() || self.design().selection == Selection::Nsga2(Crowded::Traces)
     }
 
-    /// The runs that it looks at, and is charged for.
+    /// The runs that it looks at, and is charged for. `random` pays for traces, because they select
+    /// its result set, although they find it no candidates.
     pub(crate) fn needs(self) -> Needs {
         Needs {
             reference: !self.ignores_reference(),
