@@ -109,6 +109,9 @@ pub(crate) fn rank(defects: &mut [DefectReport]) {
     }
 }
 
+/// An earlier key outweighs all later ones. Within a class, standard features under default options
+/// come first. A defect that is like a higher one then moves down, so that the top of the list
+/// shows different things to fix.
 fn sort(defects: &mut [DefectReport]) {
     defects.sort_by_key(|it| {
         let cause = &it.cause;

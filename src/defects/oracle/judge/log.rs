@@ -1,4 +1,7 @@
-//! The runs so far, by build, script and form.
+//! The runs so far, by build, script and form. All steps of a command share them.
+//!
+//! An answer serves any limit, and a timeout serves lower ones. So a report may list a timeout that
+//! was part of a longer run.
 
 use std::collections::HashMap;
 use std::time::Duration;

@@ -110,7 +110,8 @@ pub(super) fn triage(
     Ok(if list.stopped.is_some() { Progress::Cut } else { Progress::Finished })
 }
 
-/// The limit at which a loss is triaged. A low one reduces fastest.
+/// The limit at which a loss is triaged. A low one reduces fastest, but it must keep the verdict:
+/// the reference needs room for noise, and a target that gives up needs the time to do so.
 fn choose_limit(Pair { target, reference }: &Pair<Run>) -> Duration {
     let time = Duration::from_millis((1e3 * target.seconds()) as u64);
     let gives_up = target.has_ended() && !target.solves_as_much_as(reference);
