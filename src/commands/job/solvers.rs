@@ -103,6 +103,10 @@ pub(crate) fn verifiers(profiles: &Profiles, cache: &Cache, others: [&Solver; 2]
         .filter(|solver| {
             !others.iter().any(|other| other.label() == solver.label() || other.is_same_as(solver))
         })
+        .map(|mut solver| {
+            solver.is_helper = true;
+            solver
+        })
         .collect()
 }
 

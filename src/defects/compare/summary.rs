@@ -1,7 +1,7 @@
 //! The result of a comparison. The fields of these types are the keys of `compare.json`.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -217,7 +217,7 @@ impl Compared {
 
     /// `with_option` has the target with that option in the place of the target, and the target in
     /// the place of the reference.
-    pub(crate) fn add_option(&mut self, option: &str, with_option: &Compared) {
+    pub(crate) fn set_effect(&mut self, option: &str, with_option: &Compared) {
         let losses = self.queries.iter().filter(|row| row.outcome.verdict.is_loss());
         let references: BTreeMap<&str, &Run> =
             losses.filter_map(|row| Some((&*row.name, &row.scored_runs()?.reference))).collect();
@@ -231,11 +231,22 @@ impl Compared {
         let (restored, others): (Vec<&Row>, Vec<&Row>) =
             with_option.queries.iter().partition(is_restored);
 
+        self.options.retain(|it| it.option != option);
         self.options.push(OptionEffect {
             option: option.to_owned(),
             restored: restored.len(),
             others: count_verdicts(others.into_iter()),
         });
+    }
+
+    /// Whether another comparison of these queries has a verdict on each loss. Without that, it
+    /// cannot say how many an option restores.
+    pub(crate) fn has_losses_settled_in(&self, other: &Compared) -> bool {
+        let unsettled = other.queries.iter().filter(|it| it.outcome.verdict == Verdict::Unsettled);
+        let unsettled: BTreeSet<&str> = unsettled.map(|it| &*it.name).collect();
+
+        let mut losses = self.queries.iter().filter(|it| it.outcome.verdict.is_loss());
+        losses.all(|it| !unsettled.contains(&*it.name))
     }
 }
 

@@ -252,6 +252,23 @@ fn limits_rise_in_rounds() {
 }
 
 #[test]
+fn a_cut_trial_of_an_option_counts_only_with_a_verdict_on_each_loss() {
+    let compare = |verdicts: [Verdict; 2]| {
+        let row = |(name, verdict): (&str, Verdict)| Row {
+            name: name.to_owned(),
+            outcome: Outcome { verdict, ..Outcome::default() },
+            ..Row::default()
+        };
+        let rows = ["lost", "hard"].into_iter().zip(verdicts).map(row).collect();
+        Compared::new(Pair { target: "new", reference: "old" }, LIMIT, rows, Vec::new())
+    };
+    let compared = compare([Verdict::Lost, Verdict::Same]);
+
+    assert!(compared.has_losses_settled_in(&compare([Verdict::Won, Verdict::Unsettled])));
+    assert!(!compared.has_losses_settled_in(&compare([Verdict::Unsettled, Verdict::Same])));
+}
+
+#[test]
 fn the_screen_has_counts_scores_and_what_is_worse() {
     let row = |name: &str, target, reference| {
         let outcome = judge(target, reference);

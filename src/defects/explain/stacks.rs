@@ -21,6 +21,8 @@ const SEARCH_LOOP: [&str; 8] = [
     "CaDiCaL::",
     "::sub_solver::",
 ];
+/// Z3's instantiation of quantifiers. Like a theory, it causes the work of the rewriter below it.
+const INSTANTIATION: &str = "smt::qi_queue";
 /// Functions below this share are left out of a comparison: a few hundred samples do not measure
 /// them.
 const LEAST_SHARE: f64 = 0.03;
@@ -130,7 +132,9 @@ impl Stacks {
         let path = self.hot_path();
         let below = &path[path.iter().position(|(name, _)| is_general(name)).unwrap_or(0)..];
         // A theory solver may start a solver of its own, but the loop is in the theory.
-        let theory = below.iter().find_map(|(name, _)| theory_of(name)).unwrap_or_default();
+        let theory = below.iter().find_map(|(name, _)| theory_of(name));
+        let instantiates = below.iter().any(|(name, _)| name.starts_with(INSTANTIATION));
+        let theory = theory.or(instantiates.then_some(INSTANTIATION)).unwrap_or_default();
         // Z3's sequence solvers keep their parts in a namespace of their own.
         let is_part = |name: &str| {
             name.starts_with(theory) || (theory.ends_with("seq") && name.starts_with("seq::"))
@@ -290,6 +294,12 @@ pub(super) mod tests {
             ("c::theory::strings::check", 3),
         ]);
         assert_eq!(spread.looping_function(), Some("c::theory::strings::check"));
+    }
+
+    #[test]
+    fn instantiation_is_named_before_the_rewriter_that_it_calls() {
+        let stack = "smt::context::propagate;smt::qi_queue::instantiate;th_rewriter::operator()";
+        assert_eq!(stacks(&[(stack, 9)]).looping_function(), Some("smt::qi_queue::instantiate"));
     }
 
     #[test]

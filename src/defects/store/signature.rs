@@ -39,6 +39,9 @@ pub(crate) struct Signature {
     /// Whether it is of a user's script, whose own diagnosis it has.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_users: bool,
+    /// Whether its operators and commands are only what a large query has. Nothing has tested them.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_rough: bool,
     #[serde(flatten)]
     pub(crate) rewrites: MissingRewrites,
     /// The changed functions that the target runs on the script, or on the terms of its missing

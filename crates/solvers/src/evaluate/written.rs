@@ -125,11 +125,7 @@ fn with_standard_conversions(script: &Script, solver: &Solver) -> Option<Script>
 /// `None` if the script has a logic, or the solver needs none.
 pub fn with_needed_logic(script: &Script, solver: &Solver) -> Option<Script> {
     let script = solver.needs_logic().then(|| with_logic(script))??;
-    note::on_script(&format!(
-        "{} needs a logic, so it gets {}",
-        solver.label(),
-        script.logic()?.as_str()
-    ));
+    note_change(solver, &format!("needs a logic, so it gets {}", script.logic()?.as_str()));
     Some(script)
 }
 
@@ -180,8 +176,7 @@ fn replace_unknown(command: &Command, stage: Stage, solver: &Solver) -> Option<V
     let text = text.as_str();
 
     if command.has_tactic() && !solver.knows("(check-sat-using smt)") {
-        let name = solver.label();
-        note::on_script(&format!("{name} does not support check-sat-using, so it gets check-sat"));
+        note_change(solver, "does not support check-sat-using, so it gets check-sat");
         return Some(vec![Command::CheckSat]);
     }
 
@@ -200,6 +195,13 @@ fn replace_unknown(command: &Command, stage: Stage, solver: &Solver) -> Option<V
         return Some(vec![Command::Other(Symbol::new(&standard))]);
     }
 
-    note::on_script(&format!("{} does not accept {text}, so it runs without it", solver.label()));
+    note_change(solver, &format!("does not accept {text}, so it runs without it"));
     Some(Vec::new())
+}
+
+/// A verifier's query has a dozen options, and a triage tries it on a dozen helpers.
+fn note_change(solver: &Solver, change: &str) {
+    if !solver.is_helper {
+        note::on_script(&format!("{} {change}", solver.label()));
+    }
 }

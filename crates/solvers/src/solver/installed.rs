@@ -39,6 +39,8 @@ pub struct Solver {
     pub version: Version,
     /// The executable.
     pub executable: PathBuf,
+    /// Whether we have chosen it or its options, so that the user needs no notes on it.
+    pub is_helper: bool,
     /// Folders of the shared libraries that it needs, besides the system's.
     libraries: Vec<PathBuf>,
     executor: Arc<dyn Executor>,
@@ -93,6 +95,7 @@ impl Solver {
     pub(super) fn new(spec: SolverSpec, profile: Profile, installed: Installed) -> Self {
         let Installed { executable, version, libraries } = installed;
         Solver {
+            is_helper: false,
             spec,
             profile,
             version,
@@ -112,6 +115,14 @@ impl Solver {
             return self.clone();
         }
         Solver { executor: executor::fastest(self, interrupt), ..self.clone() }
+    }
+
+    /// This solver with further options that we try, separated by spaces.
+    #[must_use]
+    pub fn trying(&self, options: &str) -> Solver {
+        let mut solver = Solver { is_helper: true, ..self.clone() };
+        solver.spec.options.extend(options.split(' ').map(str::to_owned));
+        solver
     }
 
     /// Whether its runs are children of a fork server.

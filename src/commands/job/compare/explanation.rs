@@ -11,7 +11,7 @@ use std::time::Instant;
 
 use super::rounds::Rounds;
 use super::solvers::Build;
-use crate::defects::compare::{Compared, Pair, Verdict};
+use crate::defects::compare::{Compared, Pair};
 use cures::Speed;
 use msf_solvers::solver::process::Interrupt;
 
@@ -25,8 +25,8 @@ pub(super) enum Progress {
     Cut,
 }
 
-/// No step is cut while there is time. The search for cures can take any amount. So it pauses after
-/// a third of it, and then gets what the others leave.
+/// No step is cut while there is time. Cures and their trials can take any amount. So they pause
+/// after a third of it, and then get what the triage leaves.
 pub(super) fn explain(
     compared: &mut Compared,
     rounds: &Rounds<'_>,
@@ -37,31 +37,40 @@ pub(super) fn explain(
     let now = Instant::now();
     let pause = now + deadline.saturating_duration_since(now) / 3;
 
-    let find_cures = |compared: &mut Compared, speed, end| {
-        interrupt
-            .until(Some(end), |halt| cures::find(compared, rounds, &builds.target, speed, halt))
+    let mut tried = BTreeSet::new();
+    let mut try_cures = |compared: &mut Compared, end| {
+        interrupt.until(Some(end), |halt| {
+            let cures = cures::find(compared, rounds, &builds.target, Speed::OfReference, halt)?;
+            let trials = try_options(compared, rounds, &builds.target, &mut tried, halt)?;
+            anyhow::Ok(cures.max(trials))
+        })
     };
 
-    let mut cures = find_cures(compared, Speed::OfReference, pause)?;
+    try_cures(compared, pause)?;
     let triage = losses::triage(compared, rounds, builds, deadline, interrupt)?;
+    let cures = try_cures(compared, deadline)?;
 
-    if cures == Progress::Cut {
-        cures = find_cures(compared, Speed::OfReference, deadline)?;
-    }
-    let options = interrupt
-        .until(Some(deadline), |halt| try_options(compared, rounds, &builds.target, halt))?;
-
-    let slow_cures = find_cures(compared, Speed::WithinLimit, deadline)?;
-    Ok(triage.max(options).max(cures).max(slow_cures))
+    let slow_cures = interrupt.until(Some(deadline), |halt| {
+        cures::find(compared, rounds, &builds.target, Speed::WithinLimit, halt)
+    })?;
+    Ok(triage.max(cures).max(slow_cures))
 }
 
+/// Runs all queries with each of the best options, unless it is among the finished ones in `tried`.
 fn try_options(
     compared: &mut Compared,
     rounds: &Rounds<'_>,
     target: &Build,
+    tried: &mut BTreeSet<String>,
     halt: &Interrupt,
 ) -> anyhow::Result<Progress> {
     for option in list_options(compared) {
+        if tried.contains(&option) {
+            continue;
+        } else if halt.is_set() {
+            return Ok(Progress::Cut);
+        }
+
         rounds.console.say(&format!("running all queries with {option}"));
         let changed = target.with_option(&option, halt);
         let builds = Pair { target: &changed, reference: target };
@@ -71,13 +80,13 @@ fn try_options(
         let with_option = rounds.compare(builds, &|_| Ok(()), halt)?;
 
         // The last rounds only settle the hardest queries, so a cut comparison says most of it.
-        let settled = with_option.queries.len() - with_option.count(Verdict::Unsettled);
-        if 2 * settled > compared.queries.len() || !halt.is_set() {
-            compared.add_option(&option, &with_option);
+        if !halt.is_set() || compared.has_losses_settled_in(&with_option) {
+            compared.set_effect(&option, &with_option);
         }
         if halt.is_set() {
             return Ok(Progress::Cut);
         }
+        tried.insert(option);
     }
     Ok(Progress::Finished)
 }

@@ -74,9 +74,7 @@ impl Build {
     }
 
     pub(super) fn with_option(&self, option: &str, interrupt: &Interrupt) -> Self {
-        let mut solver = self.prover.solver().clone();
-        solver.spec.options.extend(option.split(' ').map(str::to_owned));
-        Build::new(solver, interrupt)
+        Build::new(self.prover.solver().trying(option), interrupt)
     }
 }
 

@@ -206,9 +206,7 @@ impl Prover for InstalledProver {
     }
 
     fn with_options(&self, options: &str) -> Option<Box<dyn Prover>> {
-        let mut solver = self.solver.clone();
-        solver.spec.options.extend(options.split(' ').map(str::to_owned));
-        Some(Box::new(InstalledProver::new(solver)))
+        Some(Box::new(InstalledProver::new(self.solver.trying(options))))
     }
 
     fn in_safe_mode(&self) -> Option<Box<dyn Prover>> {

@@ -7,6 +7,7 @@ use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
+use crate::defects::reduce::slicing::has_many_assertions;
 use crate::defects::store::masking::{masked, pieces, with_assertions};
 use crate::defects::store::operators::{Operators, is_specific};
 use crate::defects::store::signature::{Pairing, Signature};
@@ -84,6 +85,18 @@ impl Analysis<'_> {
             let mut signature = self.measure_signature(query, Operators::new())?;
             self.diagnose_query(query, &mut signature)?;
 
+            let form = Form { script: Stored(query.clone()), signature: Some(signature) };
+            return Ok(Fact::Narrowed(Box::new(form)).into());
+        }
+
+        // The reducer cuts a large query down by its unsat core. That takes far fewer runs than
+        // narrowing, and a diagnosis already says which cause the query has.
+        if let Some(query) = query.as_ref().filter(|it| has_many_assertions(it))
+            && let Some(diagnosed) = entry.signature().filter(|it| it.diagnosis.is_some())
+            && diagnosed.rewrites.is_empty()
+        {
+            let signature =
+                Signature { is_rough: true, symptom: self.symptom, ..diagnosed.clone() };
             let form = Form { script: Stored(query.clone()), signature: Some(signature) };
             return Ok(Fact::Narrowed(Box::new(form)).into());
         }

@@ -108,7 +108,16 @@ impl Analysis<'_> {
         cause: Option<&[Condition<'_>]>,
     ) -> Result<Fact> {
         let Reduction { script, ended, unsure, nearest, .. } = attempt.reduction;
-        let described = self.describe_reduced(&script, cause.unwrap_or_default());
+
+        // What is left of a large query tells no more than the query, until its reduction ends.
+        let rough = entry.signature().filter(|it| it.is_rough && ended != Ended::Fixpoint);
+        let described = match rough {
+            Some(rough) => {
+                let form = Form { script: Stored(script.clone()), signature: Some(rough.clone()) };
+                Ok((form, Shares::new()))
+            }
+            None => self.describe_reduced(&script, cause.unwrap_or_default()),
+        };
         if self.work.interrupt.is_set() {
             let script = Stored(unsure.map_or(script, |(reached, _)| reached));
             let form = Form { script, signature: entry.signature().cloned() };

@@ -183,6 +183,21 @@ fn a_users_query_keeps_its_release_and_its_cure_and_another_defect_becomes_a_par
 }
 
 #[test]
+fn a_large_query_is_named_after_its_operators_only_once_it_is_reduced() {
+    let solvers = Releases::new(|it| slow_if(it.release == 4 && it.text.contains("str.at")));
+    let axioms = format!(")(assert {NUMBER}").repeat(100);
+    let mut entry = candidate(&format!("{AT}{axioms}"));
+    let name = |entry: &Entry| entry.signature().expect("a signature").to_string();
+
+    entry.apply(solvers.analyse(|it| as_users(it).attribute(&entry)).fact);
+    entry.apply(solvers.analyse(|it| as_users(it).narrow(&entry)).fact);
+    assert_eq!(name(&entry), "strings, not fully reduced");
+
+    entry.apply(solvers.analyse(|it| as_users(it).reduce(&entry)).expect("a reduction").fact);
+    assert_eq!(name(&entry), "`str.at`");
+}
+
+#[test]
 fn a_reduced_script_contains_the_rewrite_that_it_is_named_after() {
     let mut solvers = Releases::new(|it| {
         slow_if(it.release == 4 && (it.text.contains("str.at") || it.text.contains("str.substr")))

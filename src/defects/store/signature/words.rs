@@ -22,6 +22,8 @@ impl Signature {
     ) -> String {
         if let Some(growing) = reduced.and_then(|it| it.growing.as_ref()) {
             return growing.describe();
+        } else if self.is_rough {
+            return self.to_string();
         }
 
         let mut details: Vec<String> = unusual_features(script).into_iter().map(code).collect();
@@ -41,6 +43,8 @@ impl Signature {
     fn describe(&self, script: Option<&Script>) -> String {
         if let Some(growing) = &self.growing {
             return growing.describe();
+        } else if self.is_rough {
+            return format!("{}, not fully reduced", self.theory);
         }
 
         let names_theory = !self.known_limit && self.rewrites.is_empty();
