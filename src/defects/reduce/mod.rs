@@ -28,7 +28,7 @@ pub(crate) mod property;
 pub(crate) mod search;
 mod signatures;
 pub(crate) mod size;
-pub(crate) mod slicing;
+mod slicing;
 pub(crate) mod strategy;
 pub(crate) mod terms;
 mod tokens;

@@ -16,7 +16,7 @@ const MANY_ASSERTIONS: usize = 64;
 /// Queries that are tried by themselves, the last first.
 const MOST_QUERIES: usize = 64;
 
-pub(crate) fn has_many_assertions(script: &Script) -> bool {
+pub(super) fn has_many_assertions(script: &Script) -> bool {
     script.assertions().nth(MANY_ASSERTIONS).is_some()
 }
 

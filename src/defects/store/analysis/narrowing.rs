@@ -7,7 +7,6 @@ use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
-use crate::defects::reduce::slicing::has_many_assertions;
 use crate::defects::store::masking::{masked, pieces, with_assertions};
 use crate::defects::store::operators::{Operators, is_specific};
 use crate::defects::store::signature::{Pairing, Signature};
@@ -20,6 +19,9 @@ use msf_support::note;
 
 /// Checks that one candidate may take to drop assertions. A reduction does the rest.
 const MOST_CHECKS: usize = 24;
+/// A user's query with more is not narrowed if a diagnosis says which cause it has. Narrowing would
+/// take a minute and leave most of it, and the reducer can cut it down by its unsat core.
+const MOST_TOKENS: u64 = 1000;
 
 struct Narrowed {
     script: Script,
@@ -89,9 +91,7 @@ impl Analysis<'_> {
             return Ok(Fact::Narrowed(Box::new(form)).into());
         }
 
-        // The reducer cuts a large query down by its unsat core. That takes far fewer runs than
-        // narrowing, and a diagnosis already says which cause the query has.
-        if let Some(query) = query.as_ref().filter(|it| has_many_assertions(it))
+        if let Some(query) = query.as_ref().filter(|it| it.tokens() > MOST_TOKENS)
             && let Some(diagnosed) = entry.signature().filter(|it| it.diagnosis.is_some())
             && diagnosed.rewrites.is_empty()
         {

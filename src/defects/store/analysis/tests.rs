@@ -185,7 +185,7 @@ fn a_users_query_keeps_its_release_and_its_cure_and_another_defect_becomes_a_par
 #[test]
 fn a_large_query_is_named_after_its_operators_only_once_it_is_reduced() {
     let solvers = Releases::new(|it| slow_if(it.release == 4 && it.text.contains("str.at")));
-    let axioms = format!(")(assert {NUMBER}").repeat(100);
+    let axioms = format!(")(assert {NUMBER}").repeat(400);
     let mut entry = candidate(&format!("{AT}{axioms}"));
     let name = |entry: &Entry| entry.signature().expect("a signature").to_string();
 
