@@ -289,11 +289,15 @@ impl Search<'_> {
             return Ok(());
         }
         let on_top = |made: &[E], edits: &[E]| with(&[made, edits].concat());
-        if let Some(candidate) = on_top(made, edits)
-            && self.attempt(candidate)?
-        {
-            made.extend_from_slice(edits);
-            return Ok(());
+        if let Some(candidate) = on_top(made, edits) {
+            // These edits lie in what earlier ones have cut off. Halving would try each in vain.
+            if self.is_best(&candidate) {
+                return Ok(());
+            }
+            if self.attempt(candidate)? {
+                made.extend_from_slice(edits);
+                return Ok(());
+            }
         }
         if edits.len() == 1 {
             return Ok(());

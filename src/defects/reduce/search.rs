@@ -137,6 +137,10 @@ impl<'a> Search<'a> {
         &self.best
     }
 
+    pub(super) fn is_best(&self, script: &Script) -> bool {
+        script.tokens() == self.size.tokens && *script == self.best
+    }
+
     /// The best script in the form in which its terms are edited.
     pub(super) fn draft(&self) -> Draft {
         let graph = self.has_graph.then(|| graph::inline(&self.best, Inline::Constants));
@@ -192,6 +196,11 @@ impl<'a> Search<'a> {
 
     /// Accepts `candidate` if it is smaller and looks as if it had the property.
     pub(crate) fn attempt(&mut self, candidate: Script) -> Result<bool, Stop> {
+        // Many candidates in a row may need no solver, which would notice the interrupt.
+        if self.interrupt.is_set() {
+            return Err(OracleError::Interrupted.into());
+        }
+
         let size = Size::of(&candidate, self.dialect);
         // A recursion that no longer ends would make another defect, or none.
         let is_endless = has_open_answer(&candidate) && !has_open_answer(&self.best);

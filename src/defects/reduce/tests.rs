@@ -453,6 +453,27 @@ fn thousands_of_lets_or_definitions_go_in_few_steps() {
     }
 }
 
+#[test]
+fn edits_without_an_effect_are_not_halved_and_an_interrupt_needs_no_check() {
+    let pool = msf_support::threads::thread_pool(1).expect("a thread");
+    let script = script_of("(assert false)");
+    let property = Words::new(&[]);
+    let interrupt = Interrupt::new();
+    let plan = plain_plan(&pool);
+    let mut search = Search::new(script.clone(), &property, &plan, &|_, _, _| {}, &interrupt);
+
+    let built = AtomicU64::new(0);
+    let unchanged = |_: &[u8]| {
+        built.fetch_add(1, Ordering::Relaxed);
+        Some(script.clone())
+    };
+    search.make_by(&unchanged, &mut Vec::new(), &[0; 100]).expect("no stop");
+    assert_eq!(built.load(Ordering::Relaxed), 1);
+
+    interrupt.set();
+    assert!(matches!(search.attempt(script), Err(Stop::Oracle(OracleError::Interrupted))));
+}
+
 proptest! {
     /// Every edit of a sound script gives one: its text is read back, sort-checked, to the same
     /// script.
