@@ -73,7 +73,8 @@ impl Identity {
             solvers: Vec::new(),
             shape,
             operators: cause.operators.clone(),
-            place: cause.function.clone(),
+            // Without operators, a function would cover every other defect in it.
+            place: cause.function.clone().filter(|_| !cause.is_rough),
             fault: chain.map(|it| format!("{} below {}", it.function, it.repeater)),
             changed_function: cause.changed_function.clone(),
             cure: cure.map(|it| it.argument.clone()),

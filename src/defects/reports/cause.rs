@@ -26,6 +26,9 @@ pub(crate) struct CauseReport {
     /// The commands that they need.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) needs: BTreeSet<Need>,
+    /// Whether too much of a large query is left to say what it needs. Both lists are then empty.
+    #[serde(rename = "rough", skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_rough: bool,
     /// Sentences on what the reported script leaves open.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) caveats: Vec<String>,
@@ -197,6 +200,7 @@ impl CauseReport {
                 }
             ),
             () if self.growth.is_some() => format!("The defect is {summary}."),
+            () if self.is_rough => "It is not known yet what the failure needs.".to_owned(),
             () => format!("The failure needs {summary}."),
         };
         if let Some(change) = self.diagnosis.as_ref().and_then(Diagnosis::describe_cure) {

@@ -246,7 +246,8 @@ fn by_operators(pair: &Pair<'_>) -> Ruling {
     }
 
     // Only narrowing shows which of its operators a script needs.
-    if pair.candidate.is_narrowed() && needs_all_of(signature, key) {
+    let are_tested = pair.candidate.is_narrowed() && !signature.is_rough && !key.is_rough;
+    if are_tested && needs_all_of(signature, key) {
         Ruling::Same(Link::Operators(pair.stack_likeness()))
     } else {
         Ruling::Different

@@ -20,7 +20,7 @@ use msf_support::note;
 /// Checks that one candidate may take to drop assertions. A reduction does the rest.
 const MOST_CHECKS: usize = 24;
 /// A user's query with more is not narrowed if a diagnosis says which cause it has. Narrowing would
-/// take a minute and leave most of it, and the reducer can cut it down by its unsat core.
+/// take a minute and leave most of it to the reducer.
 const MOST_TOKENS: u64 = 1000;
 
 struct Narrowed {

@@ -56,6 +56,26 @@ impl<'a> Analysis<'a> {
         Ok(cause.conditions)
     }
 
+    /// Those cures of a reduced script that its query has too. The query may need what such an
+    /// option turns off, although the reduced script does not.
+    pub(in crate::defects::store) fn check_cures_on_query(
+        &self,
+        entry: &Entry,
+        cures: Vec<String>,
+    ) -> Result<Vec<String>> {
+        let query = if cures.is_empty() { None } else { self.find_query(entry)? };
+        let Some(query) = query else { return Ok(cures) };
+
+        let mut checked = Vec::new();
+        for cure in cures {
+            let Some(target) = self.solvers.target().with_options(&cure) else { continue };
+            if self.run(target.as_ref(), &query, self.thresholds.limit)?.answer.is_solved() {
+                checked.push(cure);
+            }
+        }
+        Ok(checked)
+    }
+
     /// Whether the queries of a script are slow only together.
     pub(super) fn is_slow_in_sum(&self, query: &Script) -> Result<bool> {
         let Analysis { solvers, thresholds, .. } = self;

@@ -110,13 +110,10 @@ impl Analysis<'_> {
         let Reduction { script, ended, unsure, nearest, .. } = attempt.reduction;
 
         // What is left of a large query tells no more than the query, until its reduction ends.
-        let rough = entry.signature().filter(|it| it.is_rough && ended != Ended::Fixpoint);
-        let described = match rough {
-            Some(rough) => {
-                let form = Form { script: Stored(script.clone()), signature: Some(rough.clone()) };
-                Ok((form, Shares::new()))
-            }
-            None => self.describe_reduced(&script, cause.unwrap_or_default()),
+        let is_rough = entry.signature().is_some_and(|it| it.is_rough) && ended != Ended::Fixpoint;
+        let described = match cause {
+            Some(_) if is_rough => self.describe_roughly(&script),
+            _ => self.describe_reduced(&script, cause.unwrap_or_default()),
         };
         if self.work.interrupt.is_set() {
             let script = Stored(unsure.map_or(script, |(reached, _)| reached));
@@ -139,6 +136,12 @@ impl Analysis<'_> {
             widened: None,
             stacks,
         })))
+    }
+
+    fn describe_roughly(&self, script: &Script) -> Result<(Form, Shares)> {
+        let measured = self.measure_signature(script, Operators::new())?;
+        let signature = Some(Signature { is_rough: true, ..measured });
+        Ok((Form { script: Stored(script.clone()), signature }, Shares::new()))
     }
 
     /// Measures what a reduced script is grouped by.

@@ -183,6 +183,17 @@ fn a_users_query_keeps_its_release_and_its_cure_and_another_defect_becomes_a_par
 }
 
 #[test]
+fn a_cure_of_the_reduced_script_alone_is_none_of_a_users_query() {
+    let solvers = Releases::new(|it| slow_if(it.release == 4 && !it.has("both")));
+    let check = |analysis: Analysis<'_>| {
+        analysis.check_cures_on_query(&candidate(AT), vec!["example".into(), "both".into()])
+    };
+
+    assert_eq!(solvers.analyse(|it| check(as_users(it))), ["both"]);
+    assert_eq!(solvers.analyse(check), ["example", "both"]);
+}
+
+#[test]
 fn a_large_query_is_named_after_its_operators_only_once_it_is_reduced() {
     let solvers = Releases::new(|it| slow_if(it.release == 4 && it.text.contains("str.at")));
     let axioms = format!(")(assert {NUMBER}").repeat(400);

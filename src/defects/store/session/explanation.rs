@@ -91,7 +91,8 @@ impl Session {
 
         let functions = entry.list_hot_functions();
         let analysis = self.analysis_of(entry, work);
-        Ok(analysis.find_cures(entry.reported(), signature, &functions, diagnosis)?)
+        let cures = analysis.find_cures(entry.reported(), signature, &functions, diagnosis)?;
+        Ok(analysis.check_cures_on_query(entry, cures)?)
     }
 
     /// `None` if the target has no safe mode, or that refuses the script. Safe mode takes other

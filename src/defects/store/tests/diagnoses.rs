@@ -170,6 +170,15 @@ fn a_known_defect_covers_its_component_only_in_the_same_build() {
 }
 
 #[test]
+fn a_large_query_that_merely_has_a_known_operator_is_a_new_cause() {
+    let mut store = second_night("cvc5");
+    let rough = Signature { is_rough: true, ..signature(BOTH, strings_since("3")) };
+
+    add_reduced_with(&mut store, BOTH, |it| it.form.signature = Some(rough));
+    assert_eq!(store.causes().count(), 1);
+}
+
+#[test]
 fn a_known_defect_that_is_ranked_last_or_fixed_hides_no_regression() {
     let mut ranked_last = second_night("nobody");
     add_reduced(&mut ranked_last, BOTH, strings_since("2"));

@@ -134,8 +134,9 @@ fn cause_report(
         missing_rewrite: !key.rewrites.is_empty(),
         // That test is about time, so it says nothing of a target that gives up.
         sufficient: best.has_sufficient_rewrite() && !best.symptom().ends_early(),
-        operators: key.operators,
-        needs: key.needs,
+        operators: if key.is_rough { BTreeSet::new() } else { key.operators },
+        needs: if key.is_rough { BTreeSet::new() } else { key.needs },
+        is_rough: key.is_rough,
         known_limit: key.known_limit,
         theory: key.theory,
         support: best.support(),
