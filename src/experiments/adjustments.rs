@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::bail;
 
 use super::Plan;
+use crate::fuzzing::config::RunOptions;
 use msf_support::duration::parse_duration;
 
 /// What is to be otherwise than the specification and the scale say.
@@ -54,10 +55,33 @@ impl Adjustments {
         if !self.arms.is_empty() {
             plan.arms = plan.kind.chosen_arms(&plan, &self.arms, begun)?;
         }
+        self.refuse_overridden(&plan)?;
         plan.repeats = self.repeats.unwrap_or(plan.repeats);
         plan.seed = self.seed.unwrap_or(plan.seed);
         plan.check()?;
         Ok(plan)
+    }
+
+    /// An arm's own setting wins, so an option does nothing if every arm has one.
+    fn refuse_overridden(&self, plan: &Plan) -> anyhow::Result<()> {
+        let all = |has: fn(&RunOptions) -> bool| {
+            !plan.arms.is_empty() && plan.arms.iter().all(|arm| has(&arm.settings))
+        };
+        let overridden = [
+            ("target", self.target.is_some() && all(|it| it.target.is_some())),
+            ("reference", self.reference.is_some() && all(|it| it.reference.is_some())),
+            ("instrumented", self.instrumented.is_some() && all(|it| it.instrumented.is_some())),
+            ("limit", self.limit.is_some() && all(|it| it.limit.is_some())),
+            ("solver-budget", self.solver_budget.is_some() && all(|it| it.solver_budget.is_some())),
+        ];
+
+        match overridden.iter().find(|it| it.1) {
+            Some((key, _)) => bail!(
+                "--{key} would change nothing, because every arm sets `{key}`: edit a copy of the \
+                 specification"
+            ),
+            None => Ok(()),
+        }
     }
 
     /// Refuses the options, of those that only some kinds have, that are not `taken`.
@@ -120,6 +144,13 @@ mod tests {
             let expected = format!("--reference does not apply to an experiment of {kind},");
             assert!(said.starts_with(&expected), "{said}");
         }
+    }
+
+    #[test]
+    fn an_option_that_every_arm_overrides_is_refused() {
+        let adjustments = Adjustments { target: Some("z3".into()), ..Adjustments::default() };
+        let said = adjustments.apply(plan("long-run.toml"), &[]).unwrap_err().to_string();
+        assert!(said.starts_with("--target would change nothing"), "{said}");
     }
 
     #[test]

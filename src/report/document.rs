@@ -7,7 +7,8 @@ use super::figure::size::{COLUMN, POINTS_PER_INCH, Size};
 use super::study::Study;
 use super::{PLOTS, ReportError};
 use crate::experiments::tables::Table;
-use crate::experiments::tables::latex::{self, escape};
+use crate::experiments::tables::label::escape;
+use crate::experiments::tables::latex;
 use msf_support::storage::write_atomically;
 
 const FILE: &str = "report.tex";

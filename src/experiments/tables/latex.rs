@@ -1,8 +1,9 @@
-//! Tables and text as LaTeX. A table that is wider than a page continues below itself.
+//! Tables as LaTeX. A table that is wider than a page continues below itself.
 
 use std::ops::Range;
 
 use super::Table;
+use super::label::{escape, without_math};
 
 /// In points: the width of a paper's text, the room between two columns, and the width beyond
 /// which a cell is broken into lines.
@@ -112,68 +113,9 @@ fn measure_columns(table: &Table) -> Vec<f64> {
     widths
 }
 
-/// The parts of a text, and whether each is math. Math stands between two `$`, and neither begins
-/// nor ends with a space.
-fn split_math(mut text: &str) -> Vec<(&str, bool)> {
-    let mut parts = Vec::new();
-    while let Some((before, rest)) = text.split_once('$')
-        && let Some((math, after)) = rest.split_once('$')
-        && !math.is_empty()
-        && math.trim() == math
-    {
-        parts.extend([(before, false), (math, true)]);
-        text = after;
-    }
-    parts.push((text, false));
-    parts
-}
-
-/// A label for where LaTeX does not set it.
-pub(crate) fn without_math(text: &str) -> String {
-    let plain = |(part, is_math): (&str, bool)| {
-        part.chars().filter(|it| !is_math || !"\\{}".contains(*it)).collect::<String>()
-    };
-    split_math(text).into_iter().map(plain).collect()
-}
-
-pub(crate) fn escape(text: &str) -> String {
-    let escape_part = |(part, is_math): (&str, bool)| {
-        if is_math { format!("${part}$") } else { part.chars().map(escape_letter).collect() }
-    };
-    let latex: String = split_math(text).into_iter().map(escape_part).collect();
-    // After the end of a row, these would be its options.
-    if latex.starts_with(['[', '*']) { format!("{{}}{latex}") } else { latex }
-}
-
-fn escape_letter(letter: char) -> String {
-    match letter {
-        '\\' => r"\textbackslash{}",
-        '~' => r"\textasciitilde{}",
-        '^' => r"\textasciicircum{}",
-        '|' => r"\textbar{}",
-        '&' | '%' | '$' | '#' | '_' | '{' | '}' => return format!("\\{letter}"),
-        '<' | '>' => return format!("${letter}$"),
-        '–' => "--",
-        '−' => "$-$",
-        '×' => r"$\times$",
-        '±' => r"$\pm$",
-        '\u{a0}' => r"\,",
-        '\n' => " ",
-        _ => return letter.to_string(),
-    }
-    .to_owned()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn math_stays_math_and_money_stays_text() {
-        assert_eq!(escape(r"rate $p_m=\frac{1}{4}$ & a_b"), r"rate $p_m=\frac{1}{4}$ \& a\_b");
-        assert_eq!(escape("$5 or $6"), r"\$5 or \$6");
-        assert_eq!(without_math("$p_{m}=0.25$ {a}"), "p_m=0.25 {a}");
-    }
 
     #[test]
     fn a_wide_table_continues_below_with_its_first_column() {

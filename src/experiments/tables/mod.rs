@@ -11,6 +11,7 @@ mod filling;
 mod fronts;
 mod hunted;
 mod iterations;
+pub(crate) mod label;
 pub(crate) mod latex;
 mod layout;
 mod measure;

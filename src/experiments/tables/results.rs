@@ -19,11 +19,14 @@ const PAPERS: [Measure; 5] = [
 ];
 const OURS: [Measure; 3] = [Measure::EVALUATIONS, Measure::DEFECTS, Measure::CORE_SECONDS];
 /// These appear only if they are chosen.
-const OTHERS: [Measure; 4] = [
+const OTHERS: [Measure; 7] = [
     Measure::HYPERVOLUME,
     Measure::GENERATIONS,
     Measure::CONVERGENCE_SECONDS,
     Measure::CHARGED_SECONDS,
+    Measure::ALL_SECONDS,
+    Measure::SOLVED,
+    Measure::SOLVED_IN_A_SECOND,
 ];
 
 #[derive(Clone, Debug, Default, PartialEq, clap::Args)]

@@ -75,7 +75,7 @@ fn figure(study: &Study, key: &str, quantity: &Quantity, width: f64) -> Option<F
     }
 
     let baseline = find_baseline(study)?;
-    let of_baseline: Vec<f64> = baseline.runs.iter().filter_map(quantity.of).collect();
+    let of_baseline: Vec<f64> = baseline.finished_runs().filter_map(quantity.of).collect();
     let unit = median(&of_baseline).filter(|it| *it > 0.0);
     let relation = unit.map_or(String::new(), |unit| {
         format!("Values are relative to {}, whose median is {}; ", baseline.label, short(unit))
@@ -112,7 +112,7 @@ impl<'a> Column<'a> {
     fn of(arm: &'a Arm, key: &str, quantity: &Quantity) -> Option<Self> {
         let others = arm.swept.iter().filter(|(other, _)| *other != key);
         let line = join_settings(others, ", ");
-        let values: Vec<f64> = arm.runs.iter().filter_map(quantity.of).collect();
+        let values: Vec<f64> = arm.finished_runs().filter_map(quantity.of).collect();
 
         let column = Column { arm, setting: arm.swept.get(key)?, line, values };
         Some(column).filter(|it| !it.values.is_empty())

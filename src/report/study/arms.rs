@@ -7,9 +7,10 @@ use super::run::Run;
 use super::settings::name_differences;
 use crate::defects::reports::names::short_name;
 use crate::defects::results::{PathKind, entries, name_of};
-use crate::experiments::tables::latex::without_math;
+use crate::experiments::tables::label::without_math;
 use crate::experiments::tables::{Choice, Table, Tables};
 use crate::experiments::{ExperimentError, ExperimentFolder, names as layout, shown_name};
+use crate::fuzzing::config::RunConfig;
 use crate::report::error::ReportError;
 use crate::report::figure::letters::can_draw;
 use msf_support::storage::{RecordError, RunDirectory, names, version};
@@ -28,6 +29,15 @@ pub(crate) struct Arm {
     pub swept: BTreeMap<String, String>,
     /// What readers see.
     pub label: String,
+}
+
+impl Arm {
+    /// The runs whose results compare: the finished ones, and only measured ones if there are any.
+    pub(crate) fn finished_runs(&self) -> impl Iterator<Item = &Run> {
+        let is_measured = |run: &Run| !run.result_set.is_empty();
+        let has_measured = self.runs.iter().any(is_measured);
+        self.runs.iter().filter(move |run| run.is_finished() && is_measured(run) == has_measured)
+    }
 }
 
 /// An experiment with its plan.
@@ -108,16 +118,22 @@ impl Study {
         Ok(())
     }
 
-    /// Population sizes count as swept wherever they differ, as in the paper's Fig. 6.
+    /// Population sizes count as swept where nothing else differs, as in the paper's Fig. 6.
     fn note_sweeps(&mut self) {
         let has_populations = self.distinct(|run| run.config.population).len() > 1;
+        let first = self.arms[0].runs[0].config.clone();
+
         for arm in &mut self.arms {
             let mut planned = self.experiments.iter().flat_map(|it| &it.folder.plan.arms);
             let own = planned.find(|own| own.name == arm.name);
             arm.swept = own.map_or_default(|it| it.swept.clone());
 
-            if has_populations {
-                arm.swept.insert("population".into(), arm.runs[0].config.population.to_string());
+            let config = &arm.runs[0].config;
+            let resized = RunConfig { population: first.population, ..config.clone() };
+            if has_populations
+                && name_differences(&[(&first, None), (&resized, None)])[0].is_empty()
+            {
+                arm.swept.insert("population".into(), config.population.to_string());
             }
         }
     }
@@ -152,8 +168,10 @@ impl Study {
     /// Runs are no repeats of each other if their settings differ.
     fn split_by_settings(&mut self) {
         for arm in std::mem::take(&mut self.arms) {
-            let configs: Vec<_> = arm.runs.iter().map(|run| &run.config).collect();
-            let shown = shown_name(&arm.name, Some(configs[0].variant));
+            let count_jobs = |run: &Run| run.environment.as_ref().map(|it| it.jobs);
+            let configs: Vec<_> =
+                arm.runs.iter().map(|run| (&run.config, count_jobs(run))).collect();
+            let shown = shown_name(&arm.name, Some(configs[0].0.variant));
 
             for (differences, run) in name_differences(&configs).into_iter().zip(arm.runs) {
                 let name = match differences.as_str() {

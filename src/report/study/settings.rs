@@ -17,9 +17,10 @@ const FOLLOWERS: [(&str, &str); 5] = [
 
 type Settings = BTreeMap<String, String>;
 
-/// For each run, its values of the settings in which any two differ, such as `mutation 0.75`.
-pub(super) fn name_differences(configs: &[&RunConfig]) -> Vec<String> {
-    let all: Vec<Settings> = configs.iter().map(|it| list_settings(it)).collect();
+/// For each run, its values of the settings in which any two differ, such as `mutation 0.75`. A run
+/// is its configuration and its jobs.
+pub(super) fn name_differences(runs: &[(&RunConfig, Option<usize>)]) -> Vec<String> {
+    let all: Vec<Settings> = runs.iter().map(|&(it, jobs)| list_settings(it, jobs)).collect();
     let follows = |key: &str, leader: &str| {
         let mut seen = BTreeMap::new();
         all.iter().all(|it| *seen.entry(it.get(leader)).or_insert(it.get(key)) == it.get(key))
@@ -44,7 +45,7 @@ pub(super) fn name_differences(configs: &[&RunConfig]) -> Vec<String> {
 }
 
 /// The keys of `config.toml`, without the seed and without what a run has found out itself.
-fn list_settings(config: &RunConfig) -> Settings {
+fn list_settings(config: &RunConfig, jobs: Option<usize>) -> Settings {
     let chosen = RunOptions {
         seed: None,
         known: None,
@@ -56,7 +57,11 @@ fn list_settings(config: &RunConfig) -> Settings {
         ..RunOptions::from(config)
     };
     let table = toml::Table::try_from(chosen).unwrap_or_default();
-    flatten(&table).into_iter().map(|(key, value)| (key, in_words(value))).collect()
+    let settings = flatten(&table).into_iter().map(|(key, value)| (key, in_words(value)));
+
+    // Further jobs get more out of a budget of elapsed time, but not out of any other bound.
+    let jobs = config.stop.budget.and(jobs).map(|it| ("jobs".to_owned(), it.to_string()));
+    settings.chain(jobs).collect()
 }
 
 #[cfg(test)]
@@ -67,10 +72,11 @@ mod tests {
     fn only_the_settings_that_differ_are_named() {
         let name = |texts: [&str; 2]| {
             let configs = texts.map(|it| RunConfig::resolve(toml::from_str(it).unwrap()).unwrap());
-            name_differences(&configs.each_ref())
+            name_differences(&[(&configs[0], Some(1)), (&configs[1], Some(8))])
         };
 
         assert_eq!(name(["seed = 1", "seed = 2"]), ["", ""]);
+        assert_eq!(name(["budget = '1h'"; 2]), ["jobs 1", "jobs 8"]);
         assert_eq!(name(["", "generator = 'qf-bv'"]), ["strings", "qf-bv"]);
         assert_eq!(name(["", "limit = '1s'"]), ["limit 5s", "limit 1s"]);
         assert_eq!(
