@@ -1,69 +1,80 @@
-"""`reduce --keep result` beside ddSMT, with the same solvers, property and limit.
+"""`reduce` beside ddSMT, with one command as the property of both.
 
-`scripts/measurements/bench.sh ddsmt` runs it.
+A script has the property if it applies its three rarest operators, and Z3 reads it without an error.
+`scripts/measurements/bench.sh ddsmt` runs this.
 """
 
 import argparse
 import json
 import re
+import shlex
 import subprocess
 import tempfile
+from collections import Counter
 from pathlib import Path
 
-from search import run
+from search import row, run, table
 
-LIMIT = 2
-ANSWERS = ["unknown", "sat", "unsat"]
-
-
-def executable(ours: Path, solver: str) -> str:
-    return str(json.loads(subprocess.check_output([ours, "setup", solver, "--json", "-q"]))[0]["path"])
+OPERATORS = re.compile(r"\((and|or|xor|not|=>|ite|distinct|select|store|concat|bv[a-z]+|div|mod|[-+*/]|[<>]=?) ")
 
 
-def answer(solver: str, query: Path) -> str:
-    """The answer that is kept: `unknown` if any query has it."""
-    lines = subprocess.run([solver, query], capture_output=True, text=True, check=False, timeout=60).stdout.splitlines()
-    return next(word for word in ANSWERS if word in lines)
+def write_property(script: Path, solver: str, out: Path) -> Path:
+    counts = Counter(OPERATORS.findall(script.read_text()))
+    rarest = sorted(counts, key=lambda name: (counts[name], name))[:3]
+
+    applies = "".join(f'grep -qF {shlex.quote(f"({name} ")} "$1" || exit 1\n' for name in rarest)
+    reads = f"""! sed 's/(check-sat)//' "$1" | {shlex.quote(solver)} -in 2>&1 | grep -q '(error'\n"""
+
+    command = out / f"{script.stem}.sh"
+    command.write_text(f"#!/bin/sh\n{applies}{reads}")
+    command.chmod(0o755)
+    return command
 
 
-def size(script: Path) -> str:
-    """Tokens, and their bytes: the two tools lay a script out differently."""
-    tokens = re.findall(r'\|[^|]*\||"[^"]*"|[()]|[^\s()]+', script.read_text())
-    return f"{len(tokens)} tokens of {sum(map(len, tokens))} bytes"
+def check(command: Path, script: Path) -> None:
+    if subprocess.run([command, script], check=False).returncode != 0:
+        raise SystemExit(f"{script} lacks the property of {command}")
+
+
+def count_tokens(script: Path) -> int:
+    """The two tools choose other names and layouts, so bytes would not compare."""
+    return len(re.findall(r'\|[^|]*\||"[^"]*"|[()]|[^\s()]+', script.read_text()))
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("ours", type=Path)
     parser.add_argument("ddsmt", type=Path)
-    parser.add_argument("queries", type=Path, nargs="+")
-    parser.add_argument("--target", default="z3@4.8.17")
-    parser.add_argument("--reference", default="z3@5.5.0")
-    parser.add_argument("--minutes", type=int, default=15, help="after which ddSMT is interrupted")
-    parser.add_argument("--only", choices=["ours", "ddsmt"])
+    parser.add_argument("scripts", type=Path, nargs="+")
+    parser.add_argument("--seconds", type=int, default=900, help="after which a reducer is interrupted")
     args = parser.parse_args()
-    target, reference = (executable(args.ours, name) for name in [args.target, args.reference])
+
+    solver = json.loads(subprocess.check_output([args.ours, "setup", "z3@5.5.0", "--json", "-q"]))[0]["path"]
     out = Path(tempfile.mkdtemp(prefix="reduced-"))
-    for query in args.queries:
-        kept = {solver: answer(solver, query) for solver in [target, reference]}
-        checks = ["--match-out", kept[target] + "\n", "--timeout", LIMIT]
-        # `reduce` ignores a reference that does not decide the query.
-        if kept[reference] == "unknown":
-            del kept[reference]
-        else:
-            checks += ["-c", reference, "--match-out-cc", kept[reference] + "\n", "--timeout-cc", LIMIT]
-        for tool in [args.only] if args.only else ["ours", "ddsmt"]:
-            result = out / f"{query.stem}.{tool}.smt2"
-            if tool == "ours":
-                solvers = ["--target", args.target, "--reference", args.reference, "--limit", f"{LIMIT}s"]
-                used = run(args.ours, "reduce", query, "--keep", "result", *solvers, "--out", result)
-            else:
-                stop = ["sh", "-c", f'timeout -s INT {args.minutes}m "$@" || [ $? = 124 ]', "sh"]
-                used = run(*stop, args.ddsmt, *checks, query, result, target)
-            if any(answer(solver, result) != word for solver, word in kept.items()):
-                raise SystemExit(f"{result} has lost the property")
-            stopped = ", interrupted" if tool == "ddsmt" and used.wall >= 60 * args.minutes else ""
-            print(f"{result}: {size(result)} in {used.cpu:.1f} s of CPU time{stopped}", flush=True)
+    stop = ["sh", "-c", f'timeout -s INT {args.seconds} "$@" || [ $? = 124 ]', "sh"]
+
+    table("script", "kB", "`reduce`: tokens", "CPU seconds", "ddSMT: tokens", "CPU seconds")
+    for script in args.scripts:
+        command = write_property(script, solver, out)
+        check(command, script)
+
+        ours = out / f"{script.stem}.ours.smt2"
+        theirs = out / f"{script.stem}.ddsmt.smt2"
+        reducers: dict[Path, list[object]] = {
+            ours: [args.ours, "reduce", script, "--keep", f"script:{command}", "--out", ours],
+            theirs: [args.ddsmt, "--jobs", 1, "--timeout", 5, script, theirs, command],
+        }
+
+        cells: list[object] = []
+        for result, reducer in reducers.items():
+            used = run(*stop, *reducer)
+            # ddSMT writes its result only after its first success.
+            smallest = result if result.exists() else script
+            check(command, smallest)
+
+            stopped = ", stopped" if used.wall >= args.seconds else ""
+            cells += [f"{count_tokens(smallest):,}", f"{used.cpu:.1f}{stopped}"]
+        row(f"`{script.stem}`", script.stat().st_size // 1000, *cells)
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@
 #                                                 beside cat and GNU diff; evaluations beside the naive pipeline
 #   scripts/measurements/bench.sh search [PART…] [OPTION…]     screening and hunts, beside release 6aea6c8, which has neither fork servers nor short limits
 #   scripts/measurements/bench.sh jobs FOLDER [PART…]          whole runs beside release df47eb4a; kills and budgets
-#   scripts/measurements/bench.sh ddsmt DDSMT QUERY…           reduce beside ddSMT (pip install ddsmt==2.0.6): results/deltas/README.md
+#   scripts/measurements/bench.sh ddsmt DDSMT SCRIPT…          reduce beside ddSMT (pip install ddsmt==2.0.6): results/deltas/README.md
 #   scripts/measurements/bench.sh scale [OPTION…]              check, convert, eval and mutate at ten times the size
 #   STRINGFUZZ=path/to/a/checkout scripts/measurements/bench.sh     also StringFuzz's generator and fuzzer, in scripts per CPU second
 #   YINYANG=path/to/a/venv scripts/measurements/bench.sh            also the published TypeFuzz and OpFuzz (pip install yinyang==0.3.0),
