@@ -6,6 +6,7 @@ mod queries;
 mod rounds;
 mod solvers;
 
+use std::collections::BTreeSet;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -166,6 +167,7 @@ pub(crate) fn run(
         pool: &pool,
         console: &console,
         compares_rates: true,
+        urgent: &BTreeSet::new(),
     };
     let why_stopped = || if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
 

@@ -18,6 +18,7 @@ use msf_support::markdown::{cell, code, fenced, plain};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a key of report.json")]
 pub(crate) struct CauseReport {
     /// A few words of Markdown.
     pub(crate) summary: String,

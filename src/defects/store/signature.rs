@@ -27,6 +27,7 @@ const WIDE: u32 = 8;
 /// The evidence by which scripts are grouped into causes.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(remote = "Self", default)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own, and is stored")]
 pub(crate) struct Signature {
     pub(crate) operators: Operators,
     /// The commands without which the target is quick.

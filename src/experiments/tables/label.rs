@@ -46,9 +46,9 @@ fn split_math(mut text: &str) -> Vec<(&str, bool)> {
 
 /// A label for where LaTeX does not set it.
 pub(crate) fn without_math(text: &str) -> String {
-    let spell = |(part, is_math): (&str, bool)| match is_math {
-        true => spell_math(part).unwrap_or_else(|| part.to_owned()),
-        false => part.to_owned(),
+    let spell = |(part, is_math): (&str, bool)| {
+        let spelled = if is_math { spell_math(part) } else { None };
+        spelled.unwrap_or_else(|| part.to_owned())
     };
     split_math(text).into_iter().map(spell).collect()
 }
@@ -70,9 +70,8 @@ fn spell_math(math: &str) -> Option<String> {
 }
 
 pub(crate) fn escape(text: &str) -> String {
-    let escape_part = |(part, is_math): (&str, bool)| match is_math {
-        true => format!("${}$", escape_math(part)),
-        false => escape_text(part),
+    let escape_part = |(part, is_math): (&str, bool)| {
+        if is_math { format!("${}$", escape_math(part)) } else { escape_text(part) }
     };
     let latex: String = split_math(text).into_iter().map(escape_part).collect();
 

@@ -64,10 +64,14 @@ fn try_options(
     tried: &mut BTreeSet<String>,
     halt: &Interrupt,
 ) -> anyhow::Result<Progress> {
+    let losses = compared.queries.iter().filter(|row| row.outcome.verdict.is_loss());
+    let losses: BTreeSet<String> = losses.map(|row| row.name.clone()).collect();
+
     for option in list_options(compared) {
         if tried.contains(&option) {
             continue;
-        } else if halt.is_set() {
+        }
+        if halt.is_set() {
             return Ok(Progress::Cut);
         }
 
@@ -76,10 +80,10 @@ fn try_options(
         let builds = Pair { target: &changed, reference: target };
 
         // An option's effect is only advice, and rates would take most of its time.
-        let rounds = Rounds { compares_rates: false, ..*rounds };
+        let rounds = Rounds { compares_rates: false, urgent: &losses, ..*rounds };
         let with_option = rounds.compare(builds, &|_| Ok(()), halt)?;
 
-        // The last rounds only settle the hardest queries, so a cut comparison says most of it.
+        // The losses go first, so a cut comparison mostly says how many the option restores.
         if !halt.is_set() || compared.has_losses_settled_in(&with_option) {
             compared.set_effect(&option, &with_option);
         }

@@ -1,6 +1,6 @@
 //! Runs all queries in rounds of rising limits, on all jobs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
@@ -38,6 +38,8 @@ pub(super) struct Rounds<'a> {
     pub(super) pool: &'a rayon::ThreadPool,
     pub(super) console: &'a Console,
     pub(super) compares_rates: bool,
+    /// The names of the queries with which each round begins.
+    pub(super) urgent: &'a BTreeSet<String>,
 }
 
 /// What a round has made of one file.
@@ -130,7 +132,9 @@ impl Rounds<'_> {
         let lock = || state.lock();
 
         for round in Round::list_up_to(limit) {
-            let places = lock().list_unsettled();
+            let mut places = lock().list_unsettled();
+            places.sort_by_key(|&place| !self.urgent.contains(&self.files[place].name));
+
             let done = AtomicUsize::new(0);
             let run = |&place: &usize| {
                 let step =
