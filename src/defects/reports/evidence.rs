@@ -125,11 +125,8 @@ fn describe_answer(confirmed: &Confirmed) -> String {
 
 fn describe_seeds(confirmed: &Confirmed) -> String {
     let SeedProfile { seeds, slow, gave_up, answered, .. } = confirmed.profile;
-    if confirmed.symptom().needs_whole_limit() {
-        return "None were tried.".to_owned();
-    }
-    if seeds == 0 {
-        return "None were tried, because this solver's search hardly depends on one.".to_owned();
+    if seeds == 0 || confirmed.symptom().needs_whole_limit() {
+        return "The confirmation tried none.".to_owned();
     }
 
     let mut paragraphs = vec![format!(
