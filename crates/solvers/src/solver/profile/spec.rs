@@ -149,7 +149,9 @@ impl From<SolverSpec> for String {
 /// A word of a spec, in quotes where it would be read as another word, or as several.
 fn quoted(word: &str) -> Cow<'_, str> {
     let is_special = |c: char| c.is_whitespace() || matches!(c, '\'' | '"' | '\\');
-    if word.is_empty() || word.contains(is_special) {
+    let is_comment = word.starts_with('#');
+
+    if word.is_empty() || is_comment || word.contains(is_special) {
         Cow::Owned(quote(word))
     } else {
         Cow::Borrowed(word)
@@ -314,7 +316,7 @@ mod tests {
         for name in
             ["/a b/z3", "/it's/z3", "/\"q\"/z3", "/back\\slash/z3", "/at@1.2/z3", "/tab\there/z3"]
         {
-            for option in ["", "a b", "it's", "\\", "--x=\"y\"", "*"] {
+            for option in ["", "a b", "it's", "\\", "--x=\"y\"", "*", "#x"] {
                 for version in [None, Some(version("4.8.10"))] {
                     let spec = SolverSpec {
                         name: name.to_owned(),
