@@ -239,14 +239,15 @@ impl Compared {
         });
     }
 
-    /// Whether another comparison of these queries has a verdict on each loss. Without that, it
-    /// cannot say how many an option restores.
-    pub(crate) fn has_losses_settled_in(&self, other: &Compared) -> bool {
-        let unsettled = other.queries.iter().filter(|it| it.outcome.verdict == Verdict::Unsettled);
-        let unsettled: BTreeSet<&str> = unsettled.map(|it| &*it.name).collect();
+    pub(crate) fn name_losses(&self) -> BTreeSet<String> {
+        let losses = self.queries.iter().filter(|it| it.outcome.verdict.is_loss());
+        losses.map(|it| it.name.clone()).collect()
+    }
 
-        let mut losses = self.queries.iter().filter(|it| it.outcome.verdict.is_loss());
-        losses.all(|it| !unsettled.contains(&*it.name))
+    /// Whether each of these queries has a verdict.
+    pub(crate) fn has_settled(&self, names: &BTreeSet<String>) -> bool {
+        let mut named = self.queries.iter().filter(|it| names.contains(&it.name));
+        named.all(|it| it.outcome.verdict != Verdict::Unsettled)
     }
 }
 

@@ -262,10 +262,10 @@ fn a_cut_trial_of_an_option_counts_only_with_a_verdict_on_each_loss() {
         let rows = ["lost", "hard"].into_iter().zip(verdicts).map(row).collect();
         Compared::new(Pair { target: "new", reference: "old" }, LIMIT, rows, Vec::new())
     };
-    let compared = compare([Verdict::Lost, Verdict::Same]);
+    let losses = compare([Verdict::Lost, Verdict::Same]).name_losses();
 
-    assert!(compared.has_losses_settled_in(&compare([Verdict::Won, Verdict::Unsettled])));
-    assert!(!compared.has_losses_settled_in(&compare([Verdict::Unsettled, Verdict::Same])));
+    assert!(compare([Verdict::Won, Verdict::Unsettled]).has_settled(&losses));
+    assert!(!compare([Verdict::Unsettled, Verdict::Same]).has_settled(&losses));
 }
 
 #[test]

@@ -7,8 +7,8 @@ use super::location::LEAST_SAMPLES;
 use super::stacks::Stacks;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::failing;
+use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::judge::thresholds::slower_than;
-use crate::defects::oracle::judge::{Judge, Run};
 use crate::defects::oracle::procedures::other_procedures;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::theory::Theory;
@@ -51,8 +51,8 @@ impl<'a> KeptCause<'a> {
     }
 
     /// A run that contradicts the reference cures nothing.
-    fn is_answered(&self, run: &Run) -> bool {
-        run.is_solved() && self.answer.as_ref().is_none_or(|it| *it == run.timed.answer)
+    pub(crate) fn is_answered(&self, run: &Timed) -> bool {
+        run.answer.is_solved() && self.answer.as_ref().is_none_or(|it| *it == run.answer)
     }
 
     /// Keeps the first option with which the target answers: the `known` one, or another procedure.
@@ -69,7 +69,7 @@ impl<'a> KeptCause<'a> {
             let cured: Box<dyn Prover + 'a> = cured;
 
             let run = self.judge.run(&*cured, query, self.trial_limit)?;
-            if self.is_answered(&run) {
+            if self.is_answered(&run.timed) {
                 self.conditions.push(Condition::of_answer(cured, &run, self.judge));
                 self.clauses.push(format!("it is quick with {option}"));
                 break;
@@ -90,7 +90,7 @@ impl<'a> KeptCause<'a> {
 
         for &release in releases.iter().rev() {
             let run = judge.run(release, query, trial_limit)?;
-            if self.is_answered(&run) {
+            if self.is_answered(&run.timed) {
                 self.conditions.push(Condition::of_answer(release, &run, judge));
                 self.clauses.push(format!("{} answers it", release.name()));
                 break;

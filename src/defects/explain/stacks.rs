@@ -132,9 +132,10 @@ impl Stacks {
         let path = self.hot_path();
         let below = &path[path.iter().position(|(name, _)| is_general(name)).unwrap_or(0)..];
         // A theory solver may start a solver of its own, but the loop is in the theory.
-        let theory = below.iter().find_map(|(name, _)| theory_of(name));
-        let instantiates = below.iter().any(|(name, _)| name.starts_with(INSTANTIATION));
-        let theory = theory.or(instantiates.then_some(INSTANTIATION)).unwrap_or_default();
+        let find_driver = |&(name, _): &(_, f64)| {
+            theory_of(name).or(name.starts_with(INSTANTIATION).then_some(INSTANTIATION))
+        };
+        let theory = below.iter().find_map(find_driver).unwrap_or_default();
         // Z3's sequence solvers keep their parts in a namespace of their own.
         let is_part = |name: &str| {
             name.starts_with(theory) || (theory.ends_with("seq") && name.starts_with("seq::"))
@@ -300,6 +301,9 @@ pub(super) mod tests {
     fn instantiation_is_named_before_the_rewriter_that_it_calls() {
         let stack = "smt::context::propagate;smt::qi_queue::instantiate;th_rewriter::operator()";
         assert_eq!(stacks(&[(stack, 9)]).looping_function(), Some("smt::qi_queue::instantiate"));
+
+        let stack = stack.replace("th_rewriter::operator()", "smt::theory_lra::internalize_term");
+        assert_eq!(stacks(&[(&stack, 9)]).looping_function(), Some("smt::qi_queue::instantiate"));
     }
 
     #[test]

@@ -15,7 +15,8 @@ use crate::defects::compare::{Compared, Pair};
 use cures::Speed;
 use msf_solvers::solver::process::Interrupt;
 
-/// Options that are tried on all queries. Each costs about half a comparison.
+/// So many of the best options are tried on all queries. Each costs about half a comparison. The
+/// triage can change which are the best.
 const MOST_OPTIONS: usize = 3;
 
 /// Whether a step came to its end. The worse one is the greater.
@@ -38,9 +39,13 @@ pub(super) fn explain(
     let pause = now + deadline.saturating_duration_since(now) / 3;
 
     let mut tried = BTreeSet::new();
+    let mut cures = Progress::Cut;
     let mut try_cures = |compared: &mut Compared, end| {
         interrupt.until(Some(end), |halt| {
-            let cures = cures::find(compared, rounds, &builds.target, Speed::OfReference, halt)?;
+            if cures == Progress::Cut {
+                cures = cures::find(compared, rounds, &builds.target, Speed::OfReference, halt)?;
+            }
+
             let trials = try_options(compared, rounds, &builds.target, &mut tried, halt)?;
             anyhow::Ok(cures.max(trials))
         })
@@ -64,8 +69,7 @@ fn try_options(
     tried: &mut BTreeSet<String>,
     halt: &Interrupt,
 ) -> anyhow::Result<Progress> {
-    let losses = compared.queries.iter().filter(|row| row.outcome.verdict.is_loss());
-    let losses: BTreeSet<String> = losses.map(|row| row.name.clone()).collect();
+    let losses = compared.name_losses();
 
     for option in list_options(compared) {
         if tried.contains(&option) {
@@ -84,7 +88,7 @@ fn try_options(
         let with_option = rounds.compare(builds, &|_| Ok(()), halt)?;
 
         // The losses go first, so a cut comparison mostly says how many the option restores.
-        if !halt.is_set() || compared.has_losses_settled_in(&with_option) {
+        if !halt.is_set() || with_option.has_settled(&losses) {
             compared.set_effect(&option, &with_option);
         }
         if halt.is_set() {

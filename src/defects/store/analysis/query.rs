@@ -34,10 +34,7 @@ impl<'a> Analysis<'a> {
             return Ok(Vec::new());
         };
         let Analysis { solvers, work, .. } = self;
-
-        let ask_reference = || self.run(solvers.any_reference(), query, self.reference_limit());
-        let reference = self.setting.conditions.has_reference().then(ask_reference).transpose()?;
-        let mut cause = KeptCause::new(reference, self.thresholds.limit, self.judge());
+        let mut cause = self.begin_cause(query)?;
 
         // Any option may cure a script that any seed cures, so only one that is reported is kept.
         let diagnosis = entry.diagnosis();
@@ -56,6 +53,15 @@ impl<'a> Analysis<'a> {
         Ok(cause.conditions)
     }
 
+    /// A cause without conditions, which knows the reference's answer to the query.
+    fn begin_cause(self, query: &Script) -> Result<KeptCause<'a>> {
+        let ask_reference =
+            || self.run(self.solvers.any_reference(), query, self.reference_limit());
+        let reference = self.setting.conditions.has_reference().then(ask_reference).transpose()?;
+
+        Ok(KeptCause::new(reference, self.thresholds.limit, self.judge()))
+    }
+
     /// Those cures of a reduced script that its query has too. The query may need what such an
     /// option turns off, although the reduced script does not.
     pub(in crate::defects::store) fn check_cures_on_query(
@@ -66,10 +72,11 @@ impl<'a> Analysis<'a> {
         let query = if cures.is_empty() { None } else { self.find_query(entry)? };
         let Some(query) = query else { return Ok(cures) };
 
+        let cause = self.begin_cause(&query)?;
         let mut checked = Vec::new();
         for cure in cures {
             let Some(target) = self.solvers.target().with_options(&cure) else { continue };
-            if self.run(target.as_ref(), &query, self.thresholds.limit)?.answer.is_solved() {
+            if cause.is_answered(&self.run(target.as_ref(), &query, self.thresholds.limit)?) {
                 checked.push(cure);
             }
         }

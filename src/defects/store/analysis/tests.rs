@@ -184,13 +184,16 @@ fn a_users_query_keeps_its_release_and_its_cure_and_another_defect_becomes_a_par
 
 #[test]
 fn a_cure_of_the_reduced_script_alone_is_none_of_a_users_query() {
-    let solvers = Releases::new(|it| slow_if(it.release == 4 && !it.has("both")));
+    let solvers = Releases::new(|it| {
+        if it.has("wrong") { Answer::Unsat } else { slow_if(it.release == 4 && !it.has("both")) }
+    });
     let check = |analysis: Analysis<'_>| {
-        analysis.check_cures_on_query(&candidate(AT), vec!["example".into(), "both".into()])
+        let cures = ["example", "wrong", "both"].map(str::to_owned);
+        analysis.check_cures_on_query(&candidate(AT), cures.into())
     };
 
     assert_eq!(solvers.analyse(|it| check(as_users(it))), ["both"]);
-    assert_eq!(solvers.analyse(check), ["example", "both"]);
+    assert_eq!(solvers.analyse(check), ["example", "wrong", "both"]);
 }
 
 #[test]
