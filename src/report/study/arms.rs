@@ -23,6 +23,8 @@ const LONGEST_LABEL: usize = 80;
 pub(crate) struct Arm {
     /// Its name: the variant, or the experiment's name for it.
     pub name: String,
+    /// The name of the arm that it is a part of, if the settings of that one's runs differ.
+    pub whole: Option<String>,
     /// Its runs, in the order of their names.
     pub runs: Vec<Run>,
     /// Its values of the settings that are swept.
@@ -100,7 +102,9 @@ impl Study {
     }
 
     fn choose_arms(&mut self, chosen: &[String]) -> Result<(), ReportError> {
-        let is_called = |arm: &Arm, name: &String| arm.name == *name || arm.label == *name;
+        let is_called = |arm: &Arm, name: &String| {
+            arm.name == *name || arm.label == *name || arm.whole.as_ref() == Some(name)
+        };
         let is_unknown = |name: &&String| !self.arms.iter().any(|arm| is_called(arm, name));
         if let Some(name) = chosen.iter().find(is_unknown) {
             let arms: Vec<&str> = self.arms.iter().map(|arm| arm.name.as_str()).collect();
@@ -112,7 +116,8 @@ impl Study {
 
         self.arms.retain(|arm| chosen.iter().any(|name| is_called(arm, name)));
         for Experiment { folder, .. } in &mut self.experiments {
-            folder.plan.arms.retain(|own| self.arms.iter().any(|arm| arm.name == own.name));
+            let is_of = |arm: &Arm, name: &String| arm.whole.as_ref().unwrap_or(&arm.name) == name;
+            folder.plan.arms.retain(|own| self.arms.iter().any(|arm| is_of(arm, &own.name)));
         }
         self.experiments.retain(|it| !it.folder.plan.arms.is_empty());
         Ok(())
@@ -174,11 +179,12 @@ impl Study {
             let shown = shown_name(&arm.name, Some(configs[0].0.variant));
 
             for (differences, run) in name_differences(&configs).into_iter().zip(arm.runs) {
-                let name = match differences.as_str() {
-                    "" => arm.name.clone(),
-                    differences => format!("{shown} ({differences})"),
-                };
-                self.add(name, run);
+                if differences.is_empty() {
+                    self.add(arm.name.clone(), run);
+                } else {
+                    let part = self.add(format!("{shown} ({differences})"), run);
+                    part.whole = Some(arm.name.clone());
+                }
             }
         }
     }
@@ -216,11 +222,14 @@ impl Study {
         if found { Ok(()) } else { Err(ReportError::NoRuns { path: folder.to_owned() }) }
     }
 
-    fn add(&mut self, arm: String, run: Run) {
-        match self.arms.iter_mut().find(|known| known.name == arm) {
-            Some(known) => known.runs.push(run),
-            None => self.arms.push(Arm { name: arm, runs: vec![run], ..Arm::default() }),
-        }
+    fn add(&mut self, name: String, run: Run) -> &mut Arm {
+        let arm = match self.arms.iter().position(|known| known.name == name) {
+            Some(position) => &mut self.arms[position],
+            None => self.arms.push_mut(Arm { name, ..Arm::default() }),
+        };
+
+        arm.runs.push(run);
+        arm
     }
 
     /// All runs, arm by arm.
