@@ -20,40 +20,22 @@ use super::setup::Setup;
 pub(super) struct Exploration {
     pub(super) reach: Reach,
     corpus: Corpus,
-    pub(super) scripts: BTreeMap<u32, Archived>,
+    pub(super) scripts: BTreeMap<u32, Known>,
     /// One row for each generation.
     pub(super) history: Vec<BlocksRow>,
 }
 
-/// A script of the corpus. It keeps no line counts and no trace, because those are large.
-#[derive(Debug)]
-pub(super) struct Archived {
-    pub(super) known: Known,
-    /// How many lines of an instrumented target it ran.
-    lines: Option<usize>,
-}
+/// A script as the corpus keeps it: without line counts and trace, because those are large.
+fn archive(known: &Known) -> Known {
+    let mut evaluated = Evaluated::clone(&known.evaluated);
+    evaluated.observation.coverage = None;
+    evaluated.observation.trace = None;
 
-impl Archived {
-    fn of(known: &Known) -> Self {
-        let mut evaluated = Evaluated::clone(&known.evaluated);
-        let counts = evaluated.observation.coverage.take();
-        evaluated.observation.trace = None;
-
-        let mut known = Known { evaluated: Arc::new(evaluated), ..known.clone() };
-        // The population follows differences in work, and a family that has ended there must not
-        // return through the archive.
-        known.behaviour.work = None;
-
-        Archived { known, lines: counts.map(|it| it.len()) }
-    }
-
-    /// What Algorithm 2 gives it now. All its lines are known by now, so each earns one point.
-    pub(super) fn coverage_reward(&self, reach: &Reach, code: &CodeMap) -> f64 {
-        match self.lines {
-            Some(lines) => lines as f64,
-            None => reach.reward(&self.known.behaviour.blocks, code),
-        }
-    }
+    let mut known = Known { evaluated: Arc::new(evaluated), ..known.clone() };
+    // The population follows differences in work, and a family that has ended there must not
+    // return through the archive.
+    known.behaviour.work = None;
+    known
 }
 
 impl Exploration {
@@ -113,7 +95,7 @@ impl Exploration {
     /// Keeps the script if it is in the corpus.
     pub(super) fn keep(&mut self, script: &Known) {
         if self.is_in_corpus(script.id()) {
-            self.scripts.insert(script.id(), Archived::of(script));
+            self.scripts.insert(script.id(), archive(script));
         }
     }
 
@@ -123,7 +105,7 @@ impl Exploration {
     }
 
     /// So many scripts of the corpus, or none. One may occur several times.
-    pub(super) fn sample(&self, count: usize, rng: &mut FuzzRng) -> Vec<&Archived> {
+    pub(super) fn sample(&self, count: usize, rng: &mut FuzzRng) -> Vec<&Known> {
         self.corpus.sample(count, rng).iter().filter_map(|id| self.scripts.get(id)).collect()
     }
 

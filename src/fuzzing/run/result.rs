@@ -3,10 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::error::FuzzRunError;
-use super::exploration::Archived;
-use super::population::Member;
+use super::population::{Known, Member};
 use super::running::FuzzRun;
-use super::statistics::{hypervolume_of_population, mean, pareto_front, timeouts};
+use super::statistics::{hypervolume_of_population, mean, mean_lines, pareto_front, timeouts};
 use super::stopping::StopReason;
 use crate::fuzzing::record::blocks::write_reach;
 use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
@@ -59,8 +58,8 @@ impl FuzzRun<'_> {
         let (Some(code), exploration) = (self.setup.code, &self.state.exploration) else {
             return Ok(());
         };
-        let text = |archived: &Archived| {
-            let bred = archived.known.bred();
+        let text = |archived: &Known| {
+            let bred = archived.bred();
             let text = bred.script.to_text(Dialect::SmtLib26).ok()?;
             Some((format!("corpus-{:06}.smt2", bred.id.0), text))
         };
@@ -101,7 +100,7 @@ impl FuzzRun<'_> {
             population: population.len() as u64,
             front_size: front_size as u64,
             total_lines: counts_lines.then(|| self.state.archive.covered_lines() as u64),
-            mean_lines: counts_lines.then(|| mean(population, |known| known.lines() as f64)),
+            mean_lines: counts_lines.then(|| mean_lines(population)),
             mean_t_score: mean(population, |known| known.evaluated.t_score),
             timeouts: timeouts(population, config.slow_after()),
             defects: tally.defects,

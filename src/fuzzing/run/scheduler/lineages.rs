@@ -90,10 +90,10 @@ impl Scheduler for Lineages {
             // A script may be drawn many times, and its reward takes a pass over its blocks.
             let mut rewards = FxHashMap::default();
             for archived in state.exploration.sample(count, rng) {
-                let score = || archived.coverage_reward(&state.exploration.reach, code);
-                let reward = *rewards.entry(archived.known.id()).or_insert_with(score);
-                scripts.push(&archived.known);
-                points.push(state.objectives(&archived.known, reward, config));
+                let score = || state.exploration.reach.reward(&archived.behaviour.blocks, code);
+                let reward = *rewards.entry(archived.id()).or_insert_with(score);
+                scripts.push(archived);
+                points.push(state.objectives(archived, reward, config));
             }
         }
 

@@ -46,7 +46,7 @@ impl ScriptSource for Offspring {
         let parents: Vec<&BredScript> = match self {
             Offspring::Corpus => {
                 let sample = state.exploration.sample(count, rng);
-                sample.into_iter().map(|it| it.known.bred()).collect()
+                sample.into_iter().map(|it| it.bred()).collect()
             }
             Offspring::Selected => generation.scheduler.parents(state, setup, count, rng),
             Offspring::Random => Vec::new(),
