@@ -142,7 +142,6 @@ impl<'a> FuzzRun<'a> {
         } else {
             self.templates.population.note_counts(&offspring);
         }
-        self.templates.credit(&self.store.first_script_ids().collect::<Vec<_>>());
         self.templates.generation += 1;
 
         self.folders.update_suspects(&mut self.store)?;
@@ -164,9 +163,11 @@ impl<'a> FuzzRun<'a> {
 
         self.templates.slow += 1;
         let families = self.templates.population.count(&function, family);
+        if families == Some(1) {
+            self.templates.source_of(family).add_function();
+        }
+
         if families.is_some_and(usize::is_power_of_two) {
-            let id = self.number_template();
-            self.templates.source_of(family).saved.insert(id);
             self.save_template(slow)?;
         }
         Ok(function)

@@ -1,10 +1,9 @@
 //! Where the search of templates stands, and how it breeds a generation. `templates.json` holds the
 //! state after each generation.
 
-use std::collections::BTreeSet;
-
 use serde::{Deserialize, Serialize};
 
+use super::ledger::weigh_causes;
 use super::setup::Setup;
 use super::state::State;
 use crate::fuzzing::search::templates::Population;
@@ -27,7 +26,8 @@ const CROSSOVER: f64 = 0.3;
 const KNOWN_SCRIPT: f64 = 0.2;
 /// How likely a script keeps only one of its assertions. Others make it harder for both solvers.
 const ONE_ASSERTION: f64 = 0.5;
-/// Fresh templates have dried up after so many CPU seconds without a new cause.
+/// Fresh templates have dried up after so many CPU seconds without a new function. At first they
+/// show one every 15 to 30 s.
 const DRY_SECONDS: f64 = 300.0;
 /// A script with more tokens becomes no template.
 const MOST_TOKENS: u64 = 150;
@@ -48,29 +48,19 @@ pub(crate) struct Templates {
 
 /// What one source of templates has cost and shown.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct Yield {
     pub(super) solver_seconds: f64,
-    /// The numbers of its templates that the store has got.
-    pub(super) saved: BTreeSet<u32>,
-    /// The most causes that those were the first to show.
-    causes: usize,
-    /// Its seconds when it reached that number.
-    seconds_at_last_cause: f64,
+    /// The functions in which its templates were the first to be slow.
+    functions: u32,
+    /// Its seconds when it showed the last of those.
+    #[serde(default)]
+    seconds_at_last_function: f64,
 }
 
 impl Yield {
-    fn credit(&mut self, firsts: &[u32]) {
-        let causes = firsts.iter().filter(|id| self.saved.contains(id)).count();
-
-        if causes > self.causes {
-            self.causes = causes;
-            self.seconds_at_last_cause = self.solver_seconds;
-        }
-    }
-
-    fn dry_seconds(&self) -> f64 {
-        self.solver_seconds - self.seconds_at_last_cause
+    pub(super) fn add_function(&mut self) {
+        self.functions += 1;
+        self.seconds_at_last_function = self.solver_seconds;
     }
 }
 
@@ -84,22 +74,16 @@ impl Templates {
         }
     }
 
-    /// Takes in the scripts and templates that showed the run's causes first. Functions would be a
-    /// poor measure: relatives are often slow for one cause, but sampled in different functions.
-    pub(super) fn credit(&mut self, firsts: &[u32]) {
-        self.fresh.credit(firsts);
-        self.offspring.credit(firsts);
-    }
-
     /// Whether the lines of an instrumented target are counted. Counts lead further than times, but
-    /// they cost more than they save while fresh templates still show new causes.
+    /// they cost more than they save while fresh templates still show new functions.
     pub(super) fn are_counts_due(&self) -> bool {
-        self.fresh.dry_seconds() >= DRY_SECONDS
+        self.fresh.solver_seconds - self.fresh.seconds_at_last_function >= DRY_SECONDS
     }
 
-    /// Fresh templates keep the time while they show new causes, and share it as they dry up.
+    /// An offspring is often slow as its parent is, and then costs many fresh templates.
     fn are_offspring_due(&self) -> bool {
-        self.offspring.dry_seconds() < self.fresh.dry_seconds()
+        let weighted = |it: &Yield| it.solver_seconds / weigh_causes(it.functions);
+        weighted(&self.offspring) <= weighted(&self.fresh)
     }
 
     /// The next generation, as a function of the seed and the populations. Each template comes with
@@ -168,23 +152,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn offspring_and_then_counts_are_due_as_fresh_templates_dry_up() {
-        let mut templates = Templates { generation: 1, ..Templates::default() };
-        let mut spend = |generation, seconds, saved: &[u32], firsts: &[u32]| {
-            let source = templates.source_of(number_family(generation, 3));
-            source.solver_seconds += seconds;
-            source.saved.extend(saved);
+    fn offspring_get_the_time_of_fresh_templates_and_more_for_their_functions() {
+        let mut templates = Templates { generation: 2, ..Templates::default() };
+        templates.source_of(number_family(2, 0)).solver_seconds += 10.0;
+        assert!(templates.are_offspring_due());
 
-            templates.credit(firsts);
-            [templates.are_offspring_due(), templates.are_counts_due()]
-        };
-        let [old, fresh] = [0, 1];
+        templates.source_of(number_family(1, 15)).solver_seconds += 15.0;
+        assert!(!templates.are_offspring_due());
 
-        assert_eq!(spend(fresh, 20.0, &[7], &[7]), [false, false]);
-        assert_eq!(spend(fresh, 20.0, &[8], &[7]), [true, false], "8 has a known cause");
-        assert_eq!(spend(old, 30.0, &[], &[7]), [false, false]);
-        assert_eq!(spend(old, 10.0, &[9], &[7, 9]), [true, false]);
-        assert_eq!(spend(fresh, DRY_SECONDS, &[], &[7, 9]), [true, true]);
-        assert_eq!(spend(fresh, 1.0, &[10], &[7, 9, 10]), [false, false]);
+        templates.source_of(number_family(0, 3)).add_function();
+        assert!(templates.are_offspring_due());
+    }
+
+    #[test]
+    fn lines_are_counted_only_while_fresh_templates_show_nothing_new() {
+        let mut templates = Templates::default();
+        assert!(!templates.are_counts_due());
+
+        templates.fresh.solver_seconds = DRY_SECONDS;
+        assert!(templates.are_counts_due());
+
+        templates.fresh.add_function();
+        assert!(!templates.are_counts_due());
     }
 }

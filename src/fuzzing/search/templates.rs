@@ -1,9 +1,6 @@
 //! NSGA-II on templates. The objectives are the paper's three, in a form that has a slope: how much
 //! faster the target's time grows than the reference's, how new the function is in which it grows,
 //! and how small the template is.
-//!
-//! The smallest template of each such function is its champion, and never leaves the population. So
-//! there are parents even when fresh templates have long shown nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,11 +11,10 @@ use super::nsga2::survival::survivors;
 use msf_smt::template::Template;
 use msf_support::random::{FuzzRng, below};
 
-/// So many of the best members have offspring.
-const PARENTS: usize = 40;
-/// A template that is not slow yet needs this difference. Otherwise it would survive only for being
-/// small.
+const POPULATION: usize = 40;
+/// A template needs one of these. Otherwise it would survive only for being small.
 const LEAST_DIFFERENCE: f64 = 0.6;
+const LEAST_REWARD: f64 = 0.25;
 /// A family has half its worth after so many templates without a new function.
 const HALF_WORTH: f64 = 3.0;
 
@@ -76,12 +72,12 @@ impl Population {
 
     /// The winner of a binary tournament.
     pub(crate) fn choose_parent(&self, rng: &mut FuzzRng) -> Option<&Member> {
-        let count = self.members.len().clamp(1, PARENTS);
+        let count = self.members.len().max(1);
         let position = below(rng, count).min(below(rng, count));
         self.members.get(position)
     }
 
-    /// Keeps the champions and the promising ones among the members and these further templates.
+    /// Keeps the best of the members and these further ones.
     pub(crate) fn select(&mut self, offspring: Vec<Member>) {
         self.note_counts(&offspring);
         for member in &offspring {
@@ -92,25 +88,20 @@ impl Population {
 
         let mut all = std::mem::take(&mut self.members);
         all.extend(offspring);
+        all.retain(|it| {
+            let [difference, reward, _] = self.score(it);
+            difference >= LEAST_DIFFERENCE || reward >= LEAST_REWARD
+        });
 
-        let (mut kept, mut others) = split_off_champions(all);
-        others.retain(|it| it.function.is_none() && self.score(it)[0] >= LEAST_DIFFERENCE);
-        kept.extend(self.rank(&others).into_iter().take(PARENTS));
-
-        self.members = self.rank(&kept);
-        self.families.retain(|&family, _| self.members.iter().any(|it| it.family == family));
-    }
-
-    /// The best comes first.
-    fn rank(&self, members: &[Member]) -> Vec<Member> {
-        let scores: Vec<[f64; 3]> = members.iter().map(|it| self.score(it)).collect();
-
-        let mut ranked = survivors(&scores, scores.len(), |front| distances(front, &scores));
+        let scores: Vec<[f64; 3]> = all.iter().map(|it| self.score(it)).collect();
+        let mut ranked = survivors(&scores, POPULATION, |front| distances(front, &scores));
+        ranked.retain(|it| it.survives);
         ranked.sort_by(|one, other| {
             let crowding = other.crowding.unwrap_or(0.0).total_cmp(&one.crowding.unwrap_or(0.0));
             one.rank.cmp(&other.rank).then(crowding)
         });
-        ranked.iter().map(|it| members[it.index].clone()).collect()
+        self.members = ranked.iter().map(|it| all[it.index].clone()).collect();
+        self.families.retain(|&family, _| self.members.iter().any(|it| it.family == family));
     }
 
     /// Templates share the worth of their function and of their family, so that the search moves on
@@ -127,20 +118,6 @@ impl Population {
         let reward = of_counts.chain(of_time).fold(0.0, f64::max);
         [worth * difference, worth * reward, -(member.template.complexity() as f64)]
     }
-}
-
-/// The smallest member for each function whose time or counts grow, and the others.
-fn split_off_champions(mut members: Vec<Member>) -> (Vec<Member>, Vec<Member>) {
-    members.sort_by_cached_key(|it| it.template.complexity());
-
-    let mut timed = BTreeSet::new();
-    let mut counted = BTreeSet::<u32>::new();
-    members.into_iter().partition(|it| {
-        let before = timed.len() + counted.len();
-        timed.extend(it.function.clone());
-        counted.extend(&it.counted);
-        timed.len() + counted.len() > before
-    })
 }
 
 #[cfg(test)]
@@ -169,31 +146,20 @@ mod tests {
     }
 
     #[test]
-    fn the_smallest_template_of_each_function_stays_and_a_rare_function_leads() {
+    fn a_new_function_leads_until_it_is_known_and_a_flat_template_never_survives() {
         let mut population = Population::default();
-        for (function, family) in [("merge", 2), ("merge", 3), ("split", 4)] {
-            population.count(function, family);
-        }
-
+        population.count("merge", 2);
         population.select(vec![
-            member(3, 4.0, Some("merge")),
+            member(1, 0.1, None),
+            member(3, 1.5, None),
             member(2, 4.0, Some("merge")),
-            member(2, 4.0, Some("split")),
         ]);
-        for _ in 0..9 {
-            population.select(vec![member(2, 0.0, None); 9]);
+        assert_eq!(sizes(&population), [2, 3]);
+
+        for _ in 0..7 {
+            population.count("merge", 2);
         }
-
-        let functions: Vec<_> =
-            population.members.iter().map(|it| it.function.as_deref()).collect();
-        assert_eq!(functions, [Some("split"), Some("merge")]);
-        assert_eq!(sizes(&population), [2, 2]);
-    }
-
-    #[test]
-    fn a_template_that_is_not_slow_stays_only_while_it_is_promising() {
-        let mut population = Population::default();
-        population.select(vec![member(1, 0.1, None), member(3, 1.5, None)]);
+        population.select(Vec::new());
         assert_eq!(sizes(&population), [3]);
 
         population.select(vec![member(3, 0.0, None); 4]);
