@@ -63,6 +63,9 @@ fn spell_math(math: &str) -> Option<String> {
         let name = &piece[..piece.len() - rest.len()];
         if !name.is_empty() {
             plain.push(SYMBOLS.iter().find(|it| it.1 == name)?.0);
+        } else if let Some(after_space) = rest.strip_prefix([',', ':', ';', '!']) {
+            plain.extend([" ", after_space]);
+            continue;
         }
         plain.push_str(rest);
     }
@@ -113,7 +116,8 @@ fn escape_letter(letter: char) -> String {
         '−' => "$-$",
         '\u{a0}' => r"\,",
         '\n' => " ",
-        // Any other letter would stop `pdflatex`.
+        // LaTeX's default fonts lack these, and any letter that is not listed below.
+        _ if "«»ÐðÞþĄąĐđĘęĦħĮįĸĿŀŉŊŋŦŧŲų".contains(letter) => "?",
         ..='ž' | '—' | '‘' | '’' | '“' | '”' | '…' => return letter.to_string(),
         _ => "?",
     }
@@ -132,7 +136,7 @@ mod tests {
 
     #[test]
     fn no_letter_stops_latex_or_hides_the_rest_of_a_row() {
-        assert_eq!(escape("τ ≥ 5 é 漢"), r"$\tau$ $\ge$ 5 é ?");
+        assert_eq!(escape("τ ≥ 5 é ą 漢"), r"$\tau$ $\ge$ 5 é ? ?");
         assert_eq!(escape(r"$5%$ $5\%$"), r"$5\mbox{\%}$ $5\%$");
         assert_eq!(escape("cvc5 --strings-exp"), "cvc5 -{}-strings-exp");
     }
@@ -141,6 +145,7 @@ mod tests {
     fn a_plot_shows_symbols_and_leaves_other_commands_as_they_are() {
         assert_eq!(without_math("$p_{m}=0.25$ {a}"), "p_m=0.25 {a}");
         assert_eq!(without_math(r"$\tau\le1\%$"), "τ≤1%");
+        assert_eq!(without_math(r"$5\,s$"), "5 s");
         assert_eq!(without_math(r"$\frac{1}{4}$"), r"\frac{1}{4}");
     }
 }
