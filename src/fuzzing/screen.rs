@@ -206,7 +206,7 @@ impl Screener<'_> {
             of_other_runs += self.sample_new_process(bred, &mut run.samples, interrupt)?;
         }
         // An instrumented run takes four times as long as all the rest. A script without a rare
-        // block runs no new line, so it gets none.
+        // block seldom runs a new line, so it gets none.
         let may_add_lines = self.breakpoints.is_none() || !blocks.is_empty();
         let Observed { coverage, trace, cpu_seconds: observed } =
             if is_valid(&run.timed) && !is_given_up && may_add_lines {

@@ -237,7 +237,12 @@ impl<'a> FuzzRun<'a> {
             // At once: every further script of this generation would pay for the same blocks.
             breakpoints.count(&details.behaviour.blocks);
         }
-        let known = Known::new(evaluated, trace_lines, details.behaviour.clone());
+        if let (Some(_), Some(counts)) = (self.setup.code, &evaluated.observation.coverage) {
+            self.state.archive.merge(counts);
+        }
+
+        let whole = Known::new(evaluated, trace_lines, details.behaviour.clone());
+        let known = whole.clone().without_partial_counts(&self.setup);
         let evaluated = &*known.evaluated;
         // What cannot be written in the target's dialect was rejected on that ground.
         let text = evaluated.bred.script.to_text(self.setup.dialect);
@@ -249,7 +254,7 @@ impl<'a> FuzzRun<'a> {
         };
         let row = EvaluationRow::new(evaluated, text.len() as u64, trace_lines, ranking);
         let (spent, answered_by) = (self.clock.spent(), details.reference);
-        self.recorder.evaluation(evaluated, details, &row, spent)?;
+        self.recorder.evaluation(&whole.evaluated, details, &row, spent)?;
         let (config, observed) = (self.setup.config, &evaluated.observation);
         let gives_up = config.has_versions()
             && candidate(

@@ -25,10 +25,9 @@ pub(super) struct Exploration {
     pub(super) history: Vec<BlocksRow>,
 }
 
-/// A script as the corpus keeps it: without line counts and trace, because those are large.
+/// A script as the corpus keeps it: without its trace, because that is large.
 fn archive(known: &Known) -> Known {
     let mut evaluated = Evaluated::clone(&known.evaluated);
-    evaluated.observation.coverage = None;
     evaluated.observation.trace = None;
 
     let mut known = Known { evaluated: Arc::new(evaluated), ..known.clone() };

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use super::setup::Setup;
 use crate::defects::oracle::candidate::is_quick;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::search::Measured;
@@ -29,6 +30,15 @@ impl Known {
         behaviour: Behaviour,
     ) -> Self {
         Known { evaluated: Arc::new(evaluated), trace_lines, behaviour, scores: Vec::new() }
+    }
+
+    /// A search with blocks counts the lines of only some scripts. Those counts add to the run's
+    /// coverage, but must not rank a script or enter a mean.
+    pub(super) fn without_partial_counts(mut self, setup: &Setup<'_>) -> Self {
+        if setup.code.is_some() && self.coverage().is_some() {
+            Arc::make_mut(&mut self.evaluated).observation.coverage = None;
+        }
+        self
     }
 
     pub(crate) fn id(&self) -> u32 {

@@ -149,7 +149,7 @@ fn known(
     let observation = evaluate.observe(&bred, setup.interrupt)?;
     let evaluated = Evaluated::new(bred, observation, setup.config.limit);
     let trace_lines = recorder.evaluation_again(&evaluated, recorder.log().spent())?;
-    Ok(Known::new(evaluated, trace_lines, Behaviour::default()))
+    Ok(Known::new(evaluated, trace_lines, Behaviour::default()).without_partial_counts(setup))
 }
 
 /// The recorded evaluation of a script, without its trace.
@@ -163,7 +163,8 @@ fn recorded(
     };
 
     let evaluated = Evaluated::new(bred, found.observation, setup.config.limit);
-    Ok(Some(Known::new(evaluated, found.trace_lines, found.details.behaviour)))
+    let known = Known::new(evaluated, found.trace_lines, found.details.behaviour);
+    Ok(Some(known.without_partial_counts(setup)))
 }
 
 /// The state with what follows from the recorded generations: schedule, seeds, blocks and corpus.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::error::FuzzRunError;
 use super::population::{Known, Member};
 use super::running::FuzzRun;
-use super::statistics::{hypervolume_of_population, mean, mean_lines, pareto_front, timeouts};
+use super::statistics::{hypervolume_of_population, mean, pareto_front, timeouts};
 use super::stopping::StopReason;
 use crate::fuzzing::record::blocks::write_reach;
 use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
@@ -82,6 +82,7 @@ impl FuzzRun<'_> {
         // after it.
         let (aftermath, afterwards_seconds) = self.recorder.afterwards();
         let counts_lines = !self.setup.lines.file_of_slot.is_empty();
+        let members_have_lines = counts_lines && self.setup.code.is_none();
         // A replay runs nothing whose speed could be told.
         let rate = if reason == StopReason::Replayed {
             0.0
@@ -100,14 +101,15 @@ impl FuzzRun<'_> {
             population: population.len() as u64,
             front_size: front_size as u64,
             total_lines: counts_lines.then(|| self.state.archive.covered_lines() as u64),
-            mean_lines: counts_lines.then(|| mean_lines(population)),
+            mean_lines: members_have_lines.then(|| mean(population, |known| known.lines() as f64)),
             mean_t_score: mean(population, |known| known.evaluated.t_score),
             timeouts: timeouts(population, config.slow_after()),
             defects: tally.defects,
             candidates: tally.candidates,
             refuted: tally.refuted,
             mean_complexity: mean(population, |known| known.evaluated.complexity as f64),
-            hypervolume: counts_lines.then(|| hypervolume_of_population(population, config.limit)),
+            hypervolume: members_have_lines
+                .then(|| hypervolume_of_population(population, config.limit)),
             invalid: totals.invalid,
             killed: totals.killed,
             crashed: totals.crashed,

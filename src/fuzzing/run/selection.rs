@@ -151,14 +151,15 @@ impl FuzzRun<'_> {
                     contender.known.coverage().map_or(0.0, |counts| rarity.score(counts));
             }
         }
-
-        // Beside blocks, only some scripts have their lines counted.
+        if contenders.iter().any(|it| it.known.coverage().is_some()) {
+            return contenders;
+        }
         if let Some(code) = self.setup.code {
             for contender in &mut contenders {
                 contender.coverage_score =
                     self.state.exploration.reach.reward(&contender.known.behaviour.blocks, code);
             }
-        } else if contenders.iter().all(|it| it.known.coverage().is_none()) {
+        } else {
             let scores =
                 rarities(&contenders.iter().map(|it| &it.known.behaviour).collect::<Vec<_>>());
             contenders.iter_mut().zip(scores).for_each(|(it, score)| it.coverage_score = score);

@@ -52,14 +52,6 @@ pub(super) fn mean(population: &[Member], of: impl Fn(&Known) -> f64) -> f64 {
     population.iter().map(|member| of(&member.known)).sum::<f64>() / population.len() as f64
 }
 
-/// The mean of the members whose lines were counted; 0 of none.
-pub(super) fn mean_lines(population: &[Member]) -> f64 {
-    let counted = population.iter().filter(|it| it.known.coverage().is_some()).count();
-    let lines: u64 = population.iter().map(|it| it.known.lines()).sum();
-
-    lines as f64 / counted.max(1) as f64
-}
-
 /// Members that the target did not answer within the limit.
 pub(super) fn timeouts(population: &[Member], limit: Duration) -> u64 {
     let timed_out = |member: &&Member| {
@@ -103,7 +95,7 @@ pub(crate) fn generation_row(
         mean_target_seconds: mean(population, |known| known.target_seconds(config.limit)),
         mean_complexity: mean(population, |known| known.evaluated.complexity as f64),
         min_complexity: evaluations().map(|it| it.complexity).min().unwrap_or(0),
-        mean_lines: mean_lines(population),
+        mean_lines: mean(population, |known| known.lines() as f64),
         total_lines: state.archive.covered_lines() as u64,
         mean_crowding: (!crowding.is_empty())
             .then(|| crowding.iter().sum::<f64>() / crowding.len() as f64),

@@ -49,12 +49,18 @@ impl Quantity {
         self.against == Against::Generations
     }
 
-    /// Whether only runs with an instrumented target have it.
-    fn needs_coverage(&self) -> bool {
-        self.axis.contains("lines")
+    /// Whether the run has counted the lines that it needs. Other records have 0 in their place.
+    fn is_counted_by(&self, run: &Run) -> bool {
+        match self.name {
+            LINES => run.total_lines().is_some(),
+            HYPERVOLUME => run.has_lines_of_scripts(),
+            _ => true,
+        }
     }
 }
 
+const LINES: &str = "convergence-lines";
+const HYPERVOLUME: &str = "convergence-hypervolume";
 const COST: &str = "solver CPU time charged to the search [s]";
 
 const QUANTITIES: [Quantity; 5] = [
@@ -69,7 +75,7 @@ const QUANTITIES: [Quantity; 5] = [
         from_zero: true,
     },
     Quantity {
-        name: "convergence-lines",
+        name: LINES,
         title: "Lines of the target covered so far",
         axis: "lines covered by the run [lines]",
         meaning: "Lines of the target that any script of the run executed.",
@@ -78,7 +84,7 @@ const QUANTITIES: [Quantity; 5] = [
         from_zero: false,
     },
     Quantity {
-        name: "convergence-hypervolume",
+        name: HYPERVOLUME,
         title: "Hypervolume of the population",
         axis: "hypervolume [1000 lines]",
         meaning: "The volume that the population dominates in the three objectives; a larger one \
@@ -193,9 +199,9 @@ pub(super) fn rate_figure(study: &Study, width: f64) -> Figure {
 }
 
 pub(super) fn figures(study: &Study, width: f64) -> Vec<Figure> {
-    let counts = study.runs().any(|run| run.total_lines().is_some() || run.generations.is_empty());
-    // Where nothing counted lines there is nothing to say of them.
-    let is_told = |quantity: &&Quantity| counts || !quantity.needs_coverage();
+    let is_told = |quantity: &&Quantity| {
+        study.runs().any(|run| quantity.is_counted_by(run) || run.generations.is_empty())
+    };
     let is_measured = |it: &&Quantity| {
         matches!(
             it.of,
@@ -244,8 +250,7 @@ fn of_each_run(arm: &Arm, quantity: &Quantity) -> Vec<Steps> {
         if quantity.is_by_generation() { f64::from(row.generation) } else { row.charged_seconds }
     };
     let curve = |run: &Run| match quantity.of {
-        // Its records have 0 lines in every generation.
-        _ if quantity.needs_coverage() && run.total_lines().is_none() => Steps::new(),
+        _ if !quantity.is_counted_by(run) => Steps::new(),
         Of::Generation(of) => run.generations.iter().map(|row| (place(row), of(row))).collect(),
         Of::Run(of) => of(run),
     };

@@ -47,15 +47,14 @@ impl Axes {
     }
 
     fn are_measured_by(self, run: &Run) -> bool {
-        let has_lines = || run.evaluations.iter().any(|row| row.lines_covered.is_some());
         let has_reward = || {
             run.front.iter().any(|row| row.coverage_score > 0.0)
                 || run.evaluations.iter().any(|row| row.coverage_score.is_some())
         };
 
         match self {
-            Axes::TimeAndLines => has_lines(),
-            Axes::TimeAndReward => has_reward() && !has_lines(),
+            Axes::TimeAndLines => run.has_lines_of_scripts(),
+            Axes::TimeAndReward => has_reward() && !run.has_lines_of_scripts(),
             Axes::Time => true,
         }
     }

@@ -197,6 +197,11 @@ impl Run {
         self.summary.as_ref().map_or(last, |summary| summary.total_lines).filter(|lines| *lines > 0)
     }
 
+    /// A search with blocks has only its total of lines.
+    pub(crate) fn has_lines_of_scripts(&self) -> bool {
+        self.evaluations.iter().any(|row| row.lines_covered.is_some())
+    }
+
     /// Whether it is over, by itself and not by an interrupt or a failure.
     pub(crate) fn is_finished(&self) -> bool {
         self.summary.as_ref().is_some_and(Summary::is_final)
