@@ -114,8 +114,10 @@ publish() {
         evidence=reduced.smt2
         [ ! -f "$folder/grow.py" ] || evidence=growth.svg
         install -D -m 644 -t "$list/$number" "$folder"/{"$evidence",issue.md}
-        sed -i -E "s,^\| $number \|,| [$number]($number/issue.md) |," "$list/README.md"
+        sed -i "s,(clusters/$number/report.md),($number/issue.md)," "$list/README.md"
     done
+    # The other defects get no folder.
+    sed -i -E 's,\[([0-9]+)\]\(clusters/[^)]*\),\1,' "$list/README.md"
 
     # Flame graphs are large, so only the first report keeps its own.
     find "$run/triage/clusters/${numbers[0]}" \( -name report.md -o -name flamegraph.svg \) -exec cp -t "$list/${numbers[0]}" {} +

@@ -267,7 +267,7 @@ fn what_a_run_confirms_is_reduced_and_explained_after_it() {
     ]));
     assert!(summary(&run)["defects"].as_u64() == Some(1), "{}", summary(&run));
     let list = fs::read_to_string(run.join("triage/triage.md")).expect("the list of defects");
-    assert!(list.contains("| 001 |"), "{list}");
+    assert!(list.contains("| [001]("), "{list}");
     let report = fs::read_to_string(run.join("triage/clusters/001/report.md")).expect("a report");
     assert!(report.contains("## Where the time goes"), "{report}");
     let reduced = fs::read_dir(run.join("defects"))
@@ -289,7 +289,7 @@ fn what_a_run_confirms_is_reduced_and_explained_after_it() {
     let hasty = ["triage", text(&run), "--out", text(&other), "--limit", &limit, "--budget", "0s"];
     succeeds(program().args(hasty));
     let list = fs::read_to_string(other.join("triage.md")).expect("the list of defects");
-    assert!(list.starts_with("# 1 distinct defect in") && list.contains("| 001 |"), "{list}");
+    assert!(list.starts_with("# 1 distinct defect in") && list.contains("| [001]("), "{list}");
 }
 
 #[test]

@@ -167,8 +167,8 @@ impl CauseReport {
     }
 
     /// The function in which the target loops, for a table.
-    pub(crate) fn function_cell(&self) -> String {
-        let show = |name: &String| code(&cell(name));
+    pub(crate) fn function_cell(&self, shorten: fn(&str) -> &str) -> String {
+        let show = |name: &String| code(&cell(shorten(name)));
         let own = self.own_function.as_ref().map(show);
         let own = own.map_or_default(|name| format!("; more than other defects in {name}"));
         self.function.as_ref().map_or_else(|| "-".to_owned(), |name| show(name) + &own)

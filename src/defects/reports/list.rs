@@ -8,14 +8,23 @@ use serde::{Deserialize, Serialize};
 use super::DefectReport;
 use super::dropped::{Dropped, write_dropped};
 use super::expenses::{Expense, told};
-use super::growth::GrowthReport;
+use super::names::without_namespaces;
 use super::rank::{count_ranked_last, split_ranked_last};
-use super::severity::{Class, Severity};
 use super::unreduced::{UnreducedCause, describe_unreduced};
 use crate::defects::oracle::machine::Machine;
 use msf_smt::smtlib::printer::assertions_in_brief;
 use msf_support::markdown::{Table, cell, code, plain, plain_cell};
 use msf_support::number::counted;
+
+/// The folder of the defects' folders, beside the list.
+pub(crate) const CLUSTERS: &str = "clusters";
+/// A defect's report, in its folder.
+pub(crate) const REPORT: &str = "report.md";
+
+/// The path of a defect's report in a triage's folder.
+pub(crate) fn locate_report(number: usize) -> String {
+    format!("{CLUSTERS}/{number:03}/{REPORT}")
+}
 
 /// The fields are the keys of `triage.json`.
 #[derive(Debug, Serialize)]
@@ -143,13 +152,15 @@ impl List {
         serde_json::to_string_pretty(self).unwrap_or_default()
     }
 
-    /// The text of `triage.md`.
+    /// The text of `triage.md`, in which each number links to its report.
     pub(crate) fn markdown(&self) -> String {
+        let link = |number| format!("[{number:03}]({})", locate_report(number));
+
         let (_, ranked_last) = split_ranked_last(&self.defects, |it| it.cause.doubt);
-        let mut out = self.brief();
+        let mut out = self.summarise(&link);
         if !ranked_last.is_empty() {
             let count = counted(ranked_last.len(), "defect");
-            let table = table(&ranked_last);
+            let table = table(&ranked_last, &link);
             let _ = write!(
                 out,
                 "\n<details><summary>{count} ranked last</summary>\n\n{table}\n</details>\n"
@@ -166,13 +177,17 @@ impl List {
 
     /// The list for a terminal, which only counts the defects that are ranked last.
     pub(crate) fn brief(&self) -> String {
+        self.summarise(&|number| format!("{number:03}"))
+    }
+
+    fn summarise(&self, name: &dyn Fn(usize) -> String) -> String {
         let unfinished = if self.stopped.is_some() { " (not finished)" } else { "" };
         let mut out = format!("# {}{unfinished}\n\n", self.heading());
 
         let (shown, _) = split_ranked_last(&self.defects, |it| it.cause.doubt);
         out.extend(shown.iter().filter_map(|it| it.advise()).map(|it| it + "\n\n"));
         if !shown.is_empty() {
-            out += &table(&shown);
+            out += &table(&shown, name);
         }
         out += &self.ranked_last_items();
         out += &self.findings_table();
@@ -256,46 +271,21 @@ impl List {
     }
 }
 
-fn table(defects: &[&DefectReport]) -> String {
+fn table(defects: &[&DefectReport], name: &dyn Fn(usize) -> String) -> String {
     let first = if defects.iter().all(|it| it.has_reference) { "defect" } else { "number" };
+
     let mut table = Table::of(defects)
-        .right(first, |it| format!("{:03}", it.number))
+        .right(first, |it| name(it.number))
+        .left("cause", |it| it.cause.headline_cell())
+        .left("stuck in", |it| it.cause.function_cell(without_namespaces))
+        .left("fails on", |it| match &it.cause.growth {
+            Some(growth) => format!("n = {}", growth.size),
+            None => code(&cell(&assertions_in_brief(&it.script))),
+        })
         .left("class", |it| it.label())
-        .right("times slower", |it| times_slower(&it.severity))
         .right("scripts", |it| it.severity.members);
     if defects.iter().any(|it| it.cause.probable > 0) {
         table = table.right("probable", |it| it.cause.probable);
     }
-
-    table
-        .left("cause", |it| it.cause.headline_cell())
-        .left("stuck in", |it| it.cause.function_cell())
-        .left("assertions", |it| {
-            let growing = it.cause.growth.as_ref().map(GrowthReport::in_brief);
-            code(&cell(&growing.unwrap_or_else(|| assertions_in_brief(&it.script))))
-        })
-        .to_string()
-}
-
-/// A target that gives up may do so sooner than the reference answers, so its ratio says nothing.
-fn times_slower(severity: &Severity) -> String {
-    let gives_up = matches!(Class::of_number(severity.class), Some(Class::GivesUp));
-    let is_slower = !gives_up && severity.ratio > 0.0;
-    if is_slower { format!("> {:.0}", severity.ratio) } else { "-".to_owned() }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_target_that_gives_up_is_not_called_slower() {
-        let times = |class: u8, ratio: f64| {
-            times_slower(&Severity { class, other_versions: 0, ratio, complexity: 1, members: 1 })
-        };
-
-        assert_eq!(times(Class::Stable as u8, 82.0), "> 82");
-        assert_eq!(times(Class::GivesUp as u8, 0.4), "-");
-        assert_eq!(times(0, 0.0), "-");
-    }
+    table.to_string()
 }

@@ -1,4 +1,5 @@
-//! What pages for people call a user's own build. Records and private commands keep its whole path.
+//! What pages for people call a user's own build, and a function. Records and private commands keep
+//! the whole names.
 
 use std::path::{Path, PathBuf};
 
@@ -21,6 +22,14 @@ pub(crate) fn short_name<'a>(solver: &'a str, solvers: &[&str]) -> &'a str {
     let builds = name_builds(solvers);
     let short = builds.iter().fold(solver.to_owned(), |it, (path, short)| it.replace(path, short));
     if short == solver { solver } else { Symbol::new(&short).as_str() }
+}
+
+/// A C++ function with only its class, or its innermost namespace.
+pub(super) fn without_namespaces(function: &str) -> &str {
+    let before_arguments = function.split('<').next().unwrap_or(function);
+    let cut = before_arguments.rmatch_indices("::").nth(1);
+
+    cut.map_or(function, |(position, separator)| &function[position + separator.len()..])
 }
 
 /// Markdown for others: builds have their short names in commands too, and of any other absolute
@@ -116,6 +125,18 @@ mod tests {
 
     fn short(solvers: &[&str]) -> String {
         with_short_names(&solvers.join(" against "), solvers)
+    }
+
+    #[test]
+    fn a_function_keeps_its_class_and_its_template_arguments() {
+        for (function, expected) in [
+            ("cvc5::internal::theory::Rewriter::rewriteTo", "Rewriter::rewriteTo"),
+            ("a::linear::Matrix<a::b::Rational>::add", "linear::Matrix<a::b::Rational>::add"),
+            ("th_rewriter::operator()", "th_rewriter::operator()"),
+            ("rewrite_eq_exp", "rewrite_eq_exp"),
+        ] {
+            assert_eq!(without_namespaces(function), expected);
+        }
     }
 
     #[test]

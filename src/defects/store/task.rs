@@ -193,8 +193,7 @@ impl Store {
         }
 
         let lines = outcome.yielded.answers.into_iter().filter_map(|fact| self.note_answer(fact));
-        let news =
-            lines.map(|line| format!("wrong result {line}")).reduce(|all, it| all + "\n" + &it);
+        let news = lines.map(|line| format!("finding {line}")).reduce(|all, it| all + "\n" + &it);
         self.save()?;
 
         match outcome.result {

@@ -159,10 +159,10 @@ fn a_known_limit_keeps_its_number_and_comes_last() {
     insta::assert_snapshot!(List::of(&of(&[PRODUCT, ATOMS[4], BOTH, AT]), None).markdown(), @r#"
     # 2 distinct defects in 4 scripts: 2 confirmed
 
-    | defect | class | times slower | scripts | cause | stuck in | assertions |
-    | ---: | --- | ---: | ---: | --- | --- | --- |
-    | 002 | by the run | - | 2 | `str.at` | - | `(assert (= (str.at a n) "x"))` |
-    | 001 | by the run | - | 2 | wide multiplication or division (known to be hard) | - | `(assert (= (bvmul v v) v))` |
+    | defect | cause | stuck in | fails on | class | scripts |
+    | ---: | --- | --- | --- | --- | ---: |
+    | [002](clusters/002/report.md) | `str.at` | - | `(assert (= (str.at a n) "x"))` | by the run | 2 |
+    | [001](clusters/001/report.md) | wide multiplication or division (known to be hard) | - | `(assert (= (bvmul v v) v))` | by the run | 2 |
     "#);
 }
 

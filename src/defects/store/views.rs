@@ -10,7 +10,7 @@ mod losses;
 mod own;
 mod run;
 
-pub(crate) use crate::defects::reports::List;
+pub(crate) use crate::defects::reports::list::{CLUSTERS, List, REPORT, locate_report};
 pub(crate) use answers::HuntFolder;
 pub(crate) use candidate::{count_probable, count_unreduced, count_with_cause};
 pub(crate) use files::{OF_ALL_DEFECTS, causes_in, pages, withdrawn_in, write_triage};
@@ -23,10 +23,7 @@ pub(crate) const LIST: &str = "triage.md";
 pub(crate) const JSON: &str = "triage.json";
 /// What the issue about all defects has no room for.
 const COMMENTS: &str = "issue-comments";
-/// The folder of a triage's defects.
-pub(crate) const CLUSTERS: &str = "clusters";
 /// In the folder of a defect.
-pub(crate) const REPORT: &str = "report.md";
 pub(crate) const REPORT_JSON: &str = "report.json";
 pub(crate) const ISSUE: &str = "issue.md";
 pub(crate) const EXAMPLES: &str = "witnesses";

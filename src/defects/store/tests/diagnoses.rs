@@ -215,16 +215,16 @@ fn doubtful_defects_are_counted_after_the_others_and_claim_nothing() {
     insta::assert_snapshot!(list.brief(), @r"
     # 5 distinct defects in 5 scripts: 5 confirmed, 4 of them ranked last
 
-    | defect | class | times slower | scripts | cause | stuck in | assertions |
-    | ---: | --- | ---: | ---: | --- | --- | --- |
-    | 005 | no answer | > 192 | 1 | the string solver (1 → 6): `str.prefixof` | - | `(assert (str.prefixof a a))` |
+    | defect | cause | stuck in | fails on | class | scripts |
+    | ---: | --- | --- | --- | --- | ---: |
+    | 005 | the string solver (1 → 6): `str.prefixof` | - | `(assert (str.prefixof a a))` | no answer | 1 |
 
     - 1 defect ranked last, because the lost rewrite is slow only in a costly context that the fuzzer built: 004
     - 1 defect ranked last, because nobody has verified the reference's answer: 003
     - 1 defect ranked last, because the difference may be luck: 002
     - 1 defect ranked last, because the script uses an experimental or unsupported feature: 001
     ");
-    assert!(list.markdown().contains("| 003 |"));
+    assert!(list.markdown().contains("| [003]("));
     assert_eq!(list.combined_issue().concat().matches("\n## ").count(), 1);
 
     let unverified = &list.defects[2];

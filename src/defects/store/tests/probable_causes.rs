@@ -200,9 +200,9 @@ fn a_list_counts_probable_members_apart_and_a_defect_keeps_a_sample() {
     insta::assert_snapshot!(list.markdown(), @r#"
     # 1 distinct defect in 4 scripts: 1 confirmed
 
-    | defect | class | times slower | scripts | probable | cause | stuck in | assertions |
-    | ---: | --- | ---: | ---: | ---: | --- | --- | --- |
-    | 001 | by the run | - | 1 | 2 | `str.at` | - | `(assert (= (str.at a n) "x"))` |
+    | defect | cause | stuck in | fails on | class | scripts | probable |
+    | ---: | --- | --- | --- | --- | ---: | ---: |
+    | [001](clusters/001/report.md) | `str.at` | - | `(assert (= (str.at a n) "x"))` | by the run | 1 | 2 |
 
     Not listed above:
 

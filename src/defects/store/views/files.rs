@@ -179,7 +179,7 @@ pub(crate) fn withdrawn_in(out: &Path) -> BTreeMap<u32, String> {
 /// The files of the triage in `out` that people read: the list, then the reports of the defects
 /// with these numbers.
 pub(crate) fn pages(numbers: impl Iterator<Item = usize>, out: &Path) -> Vec<PathBuf> {
-    let reports = numbers.map(|number| format!("{CLUSTERS}/{number:03}/{REPORT}"));
+    let reports = numbers.map(super::locate_report);
     std::iter::once(LIST.to_owned()).chain(reports).map(|name| out.join(name)).collect()
 }
 

@@ -14,7 +14,7 @@ use crate::defects::oracle::judge::thresholds::{clearly_within, still_slower_tha
 use crate::defects::oracle::prover::Prover;
 use crate::defects::reports::{DefectReport, Doubt, Dropped, Reason};
 use crate::defects::results::script_files_of;
-use crate::defects::store::views::{CLUSTERS, REPORT};
+use crate::defects::store::views::locate_report;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::number::counted;
 use msf_support::stderr::progress;
@@ -154,6 +154,6 @@ fn describe(defect: &DefectReport, losses: &[&mut Row]) -> Change {
         public_example: defect.public_script().unwrap_or_default().to_owned(),
         option: cure.or(cause.cures.first()).cloned(),
         doubt: unconfirmed.or(cause.doubt.map(Doubt::reason)),
-        report: format!("{TRIAGE}/{CLUSTERS}/{number:03}/{REPORT}"),
+        report: format!("{TRIAGE}/{}", locate_report(*number)),
     }
 }
