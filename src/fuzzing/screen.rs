@@ -24,6 +24,9 @@ use std::cell::OnceCell;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
+use parking_lot::Mutex;
+use rustc_hash::FxHashSet;
+
 pub(crate) use limits::ScreeningLimits;
 use target::TargetRun;
 
@@ -104,6 +107,8 @@ pub(crate) struct Account {
     compared: AtomicU64,
     /// Whether a new process of the target has given no samples.
     is_unsampleable: AtomicBool,
+    /// Those of the scripts whose lines were counted.
+    observed_blocks: Mutex<FxHashSet<u32>>,
 }
 
 impl Account {
@@ -205,11 +210,8 @@ impl Screener<'_> {
         if run.timed.answer == Answer::Timeout && !is_given_up && run.samples.is_empty() {
             of_other_runs += self.sample_new_process(bred, &mut run.samples, interrupt)?;
         }
-        // An instrumented run takes four times as long as all the rest. A script without a rare
-        // block seldom runs a new line, so it gets none.
-        let may_add_lines = self.breakpoints.is_none() || !blocks.is_empty();
         let Observed { coverage, trace, cpu_seconds: observed } =
-            if is_valid(&run.timed) && !is_given_up && may_add_lines {
+            if is_valid(&run.timed) && !is_given_up && self.claim_observation(&blocks) {
                 self.observe.run(&bred.script, self.target, interrupt)?
             } else {
                 Observed::default()
@@ -227,6 +229,19 @@ impl Screener<'_> {
             samples: run.samples,
             ..Screened::new(observation, run.work, answered_by)
         })
+    }
+
+    /// Whether a script with these rare blocks is observed. An instrumented run takes four times as
+    /// long as all the rest, and seldom adds a line unless the script adds a block.
+    fn claim_observation(&self, blocks: &[u32]) -> bool {
+        if self.breakpoints.is_none() || self.observe.instrumented.is_none() {
+            return true;
+        }
+
+        let mut observed = self.account.observed_blocks.lock();
+        let before = observed.len();
+        observed.extend(blocks);
+        observed.len() > before
     }
 
     /// Only a fork server is sampled during its run, so another target runs once more. Returns the
