@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use anyhow::bail;
+use anyhow::{bail, ensure};
 
 use super::Plan;
 use crate::fuzzing::config::RunOptions;
@@ -44,6 +44,8 @@ pub(crate) struct Adjustments {
     pub seed: Option<u64>,
 }
 
+type IsSet = fn(&RunOptions) -> bool;
+
 impl Adjustments {
     /// The plan with them, for a folder that holds the arms `begun`.
     ///
@@ -62,46 +64,39 @@ impl Adjustments {
         Ok(plan)
     }
 
+    /// The keys of the given options that only some kinds have, each with the test whether an arm
+    /// sets that key itself.
+    fn list_given(&self) -> impl Iterator<Item = (&'static str, IsSet)> {
+        let options: [(_, _, IsSet); 6] = [
+            ("target", self.target.is_some(), |it| it.target.is_some()),
+            ("reference", self.reference.is_some(), |it| it.reference.is_some()),
+            ("instrumented", self.instrumented.is_some(), |it| it.instrumented.is_some()),
+            ("seeds", self.seeds.is_some(), |_| false),
+            ("limit", self.limit.is_some(), |it| it.limit.is_some()),
+            ("solver-budget", self.solver_budget.is_some(), |it| it.solver_budget.is_some()),
+        ];
+        options.into_iter().filter_map(|(key, is_given, is_set)| is_given.then_some((key, is_set)))
+    }
+
     /// An arm's own setting wins, so an option does nothing if every arm has one.
     fn refuse_overridden(&self, plan: &Plan) -> anyhow::Result<()> {
-        let all = |has: fn(&RunOptions) -> bool| {
-            !plan.arms.is_empty() && plan.arms.iter().all(|arm| has(&arm.settings))
-        };
-        let overridden = [
-            ("target", self.target.is_some() && all(|it| it.target.is_some())),
-            ("reference", self.reference.is_some() && all(|it| it.reference.is_some())),
-            ("instrumented", self.instrumented.is_some() && all(|it| it.instrumented.is_some())),
-            ("limit", self.limit.is_some() && all(|it| it.limit.is_some())),
-            ("solver-budget", self.solver_budget.is_some() && all(|it| it.solver_budget.is_some())),
-        ];
-
-        match overridden.iter().find(|it| it.1) {
-            Some((key, _)) => bail!(
+        for (key, is_set) in self.list_given() {
+            ensure!(
+                plan.arms.is_empty() || !plan.arms.iter().all(|arm| is_set(&arm.settings)),
                 "--{key} would change nothing, because every arm sets `{key}`: edit a copy of the \
                  specification"
-            ),
-            None => Ok(()),
+            );
         }
+        Ok(())
     }
 
     /// Refuses the options, of those that only some kinds have, that are not `taken`.
     pub(super) fn only(&self, taken: &[&str], kind: &str) -> anyhow::Result<()> {
-        let given = [
-            ("--target", self.target.is_some()),
-            ("--reference", self.reference.is_some()),
-            ("--instrumented", self.instrumented.is_some()),
-            ("--seeds", self.seeds.is_some()),
-            ("--limit", self.limit.is_some()),
-            ("--solver-budget", self.solver_budget.is_some()),
-        ];
-        match given.iter().find(|(option, is_given)| *is_given && !taken.contains(option)) {
-            Some((option, _)) => {
-                let taken =
-                    if taken.is_empty() { "no such option".to_owned() } else { taken.join(", ") };
-                bail!("{option} does not apply to an experiment of {kind}, which takes {taken}")
-            }
-            None => Ok(()),
-        }
+        let mut given = self.list_given().map(|(key, _)| format!("--{key}"));
+        let Some(option) = given.find(|it| !taken.contains(&it.as_str())) else { return Ok(()) };
+
+        let taken = if taken.is_empty() { "no such option".to_owned() } else { taken.join(", ") };
+        bail!("{option} does not apply to an experiment of {kind}, which takes {taken}")
     }
 }
 

@@ -227,6 +227,12 @@ fn runs_with_different_settings_are_never_pooled() {
     let (_, page) =
         report(&runs.each_ref().map(std::path::PathBuf::as_path), &folder.path().join("out"));
     has(&page, &["2 runs of paper (mutation 0.25); 1 run of paper (mutation 0.75)"]);
+
+    let runs = runs.each_ref().map(std::path::PathBuf::as_path);
+    let count_arms = |name: &str| {
+        report_on_arms(&runs, &[name.to_owned()], &folder.path().join("out")).unwrap().arms
+    };
+    assert_eq!(["default", "paper", "paper (mutation 0.75)"].map(count_arms), [2, 2, 1]);
 }
 
 #[test]

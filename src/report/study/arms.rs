@@ -34,6 +34,10 @@ pub(crate) struct Arm {
 }
 
 impl Arm {
+    fn name_whole(&self) -> &str {
+        self.whole.as_ref().unwrap_or(&self.name)
+    }
+
     /// The runs whose results compare: the finished ones, and only measured ones if there are any.
     pub(crate) fn finished_runs(&self) -> impl Iterator<Item = &Run> {
         let is_measured = |run: &Run| !run.result_set.is_empty();
@@ -103,7 +107,9 @@ impl Study {
 
     fn choose_arms(&mut self, chosen: &[String]) -> Result<(), ReportError> {
         let is_called = |arm: &Arm, name: &String| {
-            arm.name == *name || arm.label == *name || arm.whole.as_ref() == Some(name)
+            let whole = arm.name_whole();
+            let shown = shown_name(whole, Some(arm.runs[0].config.variant));
+            [&arm.name, &arm.label, whole, shown].contains(&name.as_str())
         };
         let is_unknown = |name: &&String| !self.arms.iter().any(|arm| is_called(arm, name));
         if let Some(name) = chosen.iter().find(is_unknown) {
@@ -116,8 +122,7 @@ impl Study {
 
         self.arms.retain(|arm| chosen.iter().any(|name| is_called(arm, name)));
         for Experiment { folder, .. } in &mut self.experiments {
-            let is_of = |arm: &Arm, name: &String| arm.whole.as_ref().unwrap_or(&arm.name) == name;
-            folder.plan.arms.retain(|own| self.arms.iter().any(|arm| is_of(arm, &own.name)));
+            folder.plan.arms.retain(|own| self.arms.iter().any(|arm| arm.name_whole() == own.name));
         }
         self.experiments.retain(|it| !it.folder.plan.arms.is_empty());
         Ok(())
