@@ -241,7 +241,7 @@ fn render_figure(Figure { name, title, caption, drawing, .. }: &Figure) -> Marku
 fn render_contradictions(study: &Study) -> Markup {
     let found = contradictions(study);
     if found.is_empty() {
-        return html! { p { "No two answers contradict each other." } };
+        return html! { p { "No two answers in these plots contradict each other." } };
     }
 
     html! {
@@ -305,7 +305,7 @@ fn render_runs(study: &Study) -> Markup {
         .column("per CPU minute", |(_, run)| {
             number(60.0 * run.sums.count as f64 / run.sums.solver_seconds.max(f64::MIN_POSITIVE), 1)
         })
-        .column("solver CPU [s]", |(_, run)| number(run.sums.solver_seconds, 0))
+        .column("solver CPU [s]", |(_, run)| number(run.all_solver_seconds(), 0))
         .column("solver share [%]", |(_, run)| of_summary(run, |it| 100.0 * it.solver_share))
         .render()
 }

@@ -200,7 +200,8 @@ pub(super) fn rate_figure(study: &Study, width: f64) -> Figure {
 
 pub(super) fn figures(study: &Study, width: f64) -> Vec<Figure> {
     let is_told = |quantity: &&Quantity| {
-        study.runs().any(|run| quantity.is_counted_by(run) || run.generations.is_empty())
+        let may_count_later = |run: &Run| run.generations.is_empty() && !run.is_finished();
+        study.runs().any(|run| quantity.is_counted_by(run) || may_count_later(run))
     };
     let is_measured = |it: &&Quantity| {
         matches!(
@@ -250,15 +251,27 @@ fn of_each_run(arm: &Arm, quantity: &Quantity) -> Vec<Steps> {
         if quantity.is_by_generation() { f64::from(row.generation) } else { row.charged_seconds }
     };
     let curve = |run: &Run| match quantity.of {
-        _ if !quantity.is_counted_by(run) => Steps::new(),
         Of::Generation(of) => run.generations.iter().map(|row| (place(row), of(row))).collect(),
         Of::Run(of) => of(run),
     };
-    if quantity.is_by_generation() {
-        comparable(arm.runs.iter().map(|run| (curve(run), run.is_finished())).collect())
-    } else {
-        arm.runs.iter().map(curve).collect()
-    }
+
+    let runs = arm.runs.iter().filter(|run| quantity.is_counted_by(run));
+    let curves = runs.map(|run| (curve(run), run.is_finished())).collect();
+    if quantity.is_by_generation() { comparable(curves) } else { prolong_finished(curves) }
+}
+
+/// A finished run keeps its last value until the longest run ends. Otherwise the median of a sum
+/// would fall where a good run ends.
+fn prolong_finished(curves: Vec<(Steps, bool)>) -> Vec<Steps> {
+    let ends = curves.iter().filter_map(|(curve, _)| curve.last());
+    let end = ends.map(|(place, _)| *place).fold(0.0, f64::max);
+
+    let prolong = |(mut curve, is_finished): (Steps, bool)| {
+        let early = curve.last().filter(|(place, _)| is_finished && *place < end);
+        curve.extend(early.map(|&(_, value)| (end, value)));
+        curve
+    };
+    curves.into_iter().map(prolong).collect()
 }
 
 /// The curves of the finished runs, or all if no run is finished. A line over the generations ends
@@ -375,6 +388,17 @@ fn data(study: &Study, curves: &[Vec<Band>]) -> Data {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_median_does_not_fall_where_a_finished_run_ends() {
+        let run = |end, value, is_finished| (vec![(0.0, 0.0), (end, value)], is_finished);
+        let medians = |is_finished| {
+            let all = vec![run(1.0, 9.0, is_finished), run(2.0, 5.0, true), run(2.0, 1.0, true)];
+            band(&prolong_finished(all), &[2.0])[0].median
+        };
+
+        assert_eq!([true, false].map(medians), [5.0, 3.0]);
+    }
 
     #[test]
     fn a_short_search_stays_readable_beside_one_with_many_generations() {

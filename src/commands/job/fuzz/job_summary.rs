@@ -151,7 +151,7 @@ impl Page<'_> {
 
         let script =
             std::fs::read_to_string(&new.script).ok().filter(|text| text.len() <= MOST_SHOWN);
-        format!("; {}\n{}", self.place(new), script.unwrap_or_default())
+        format!("; {}\n{}", self.place(new), script.as_deref().unwrap_or("; not shown here\n"))
     }
 
     fn failed(&self, new: &New) -> Outcome {

@@ -7,6 +7,7 @@ use super::{Generation, ScriptSource, unnumbered};
 use crate::fuzzing::config::Mutators;
 use crate::fuzzing::run::balance::SourceKind;
 use crate::fuzzing::run::mutators::{self, MIXED};
+use crate::fuzzing::run::population::Known;
 use crate::fuzzing::run::setup::Setup;
 use msf_smt::generator::general::parts;
 use msf_smt::operator::Context;
@@ -46,7 +47,7 @@ impl ScriptSource for Offspring {
         let parents: Vec<&BredScript> = match self {
             Offspring::Corpus => {
                 let sample = state.exploration.sample(count, rng);
-                sample.into_iter().map(|it| it.bred()).collect()
+                sample.into_iter().map(Known::bred).collect()
             }
             Offspring::Selected => generation.scheduler.parents(state, setup, count, rng),
             Offspring::Random => Vec::new(),
