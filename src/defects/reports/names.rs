@@ -24,10 +24,11 @@ pub(crate) fn short_name<'a>(solver: &'a str, solvers: &[&str]) -> &'a str {
     if short == solver { solver } else { Symbol::new(&short).as_str() }
 }
 
-/// A C++ function with only its class, or its innermost namespace.
+/// A C++ function with only its two innermost scopes. One is too few, because many of Z3's classes
+/// are called `imp`.
 pub(super) fn without_namespaces(function: &str) -> &str {
     let before_arguments = function.split('<').next().unwrap_or(function);
-    let cut = before_arguments.rmatch_indices("::").nth(1);
+    let cut = before_arguments.rmatch_indices("::").nth(2);
 
     cut.map_or(function, |(position, separator)| &function[position + separator.len()..])
 }
@@ -128,10 +129,10 @@ mod tests {
     }
 
     #[test]
-    fn a_function_keeps_its_class_and_its_template_arguments() {
+    fn a_function_keeps_two_scopes_and_its_template_arguments() {
         for (function, expected) in [
-            ("cvc5::internal::theory::Rewriter::rewriteTo", "Rewriter::rewriteTo"),
-            ("a::linear::Matrix<a::b::Rational>::add", "linear::Matrix<a::b::Rational>::add"),
+            ("cvc5::internal::theory::Rewriter::rewriteTo", "theory::Rewriter::rewriteTo"),
+            ("a::b::c::Matrix<a::b::Rational>::add", "b::c::Matrix<a::b::Rational>::add"),
             ("th_rewriter::operator()", "th_rewriter::operator()"),
             ("rewrite_eq_exp", "rewrite_eq_exp"),
         ] {
