@@ -241,8 +241,9 @@ impl<'a> FuzzRun<'a> {
             self.state.archive.merge(counts);
         }
 
-        let whole = Known::new(evaluated, trace_lines, details.behaviour.clone());
-        let known = whole.clone().without_partial_counts(&self.setup);
+        let known = Known::new(evaluated, trace_lines, details.behaviour.clone());
+        let with_counts = Arc::clone(&known.evaluated);
+        let known = known.without_partial_counts(&self.setup);
         let evaluated = &*known.evaluated;
         // What cannot be written in the target's dialect was rejected on that ground.
         let text = evaluated.bred.script.to_text(self.setup.dialect);
@@ -254,7 +255,7 @@ impl<'a> FuzzRun<'a> {
         };
         let row = EvaluationRow::new(evaluated, text.len() as u64, trace_lines, ranking);
         let (spent, answered_by) = (self.clock.spent(), details.reference);
-        self.recorder.evaluation(&whole.evaluated, details, &row, spent)?;
+        self.recorder.evaluation(&with_counts, details, &row, spent)?;
         let (config, observed) = (self.setup.config, &evaluated.observation);
         let gives_up = config.has_versions()
             && candidate(

@@ -2,12 +2,10 @@
 //! evaluations alone.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use crate::fuzzing::record::format::{BlocksRow, ChangedRow, EvaluationRow};
 use crate::fuzzing::search::corpus::Corpus;
 use crate::fuzzing::search::reach::{CodeMap, Reach};
-use msf_solvers::evaluate::evaluation::Evaluated;
 use msf_solvers::evaluate::runtime::is_solved_as_recorded;
 use msf_solvers::solver::process::RARE;
 use msf_support::random::FuzzRng;
@@ -23,18 +21,6 @@ pub(super) struct Exploration {
     pub(super) scripts: BTreeMap<u32, Known>,
     /// One row for each generation.
     pub(super) history: Vec<BlocksRow>,
-}
-
-/// A script as the corpus keeps it: without its trace, because that is large.
-fn archive(known: &Known) -> Known {
-    let mut evaluated = Evaluated::clone(&known.evaluated);
-    evaluated.observation.trace = None;
-
-    let mut known = Known { evaluated: Arc::new(evaluated), ..known.clone() };
-    // The population follows differences in work, and a family that has ended there must not
-    // return through the archive.
-    known.behaviour.work = None;
-    known
 }
 
 impl Exploration {
@@ -94,7 +80,11 @@ impl Exploration {
     /// Keeps the script if it is in the corpus.
     pub(super) fn keep(&mut self, script: &Known) {
         if self.is_in_corpus(script.id()) {
-            self.scripts.insert(script.id(), archive(script));
+            let mut kept = script.clone();
+            // The population follows differences in work, and a family that has ended there must
+            // not return through the archive.
+            kept.behaviour.work = None;
+            self.scripts.insert(script.id(), kept);
         }
     }
 
