@@ -41,7 +41,7 @@ pub(crate) struct Identity {
     /// The hash of the reduced script, up to names and literals.
     #[serde(skip_serializing_if = "Option::is_none")]
     shape: Option<String>,
-    operators: BTreeSet<String>,
+    pub(crate) operators: BTreeSet<String>,
     /// The function in which the target is stuck, or the signal of a crash.
     #[serde(skip_serializing_if = "Option::is_none")]
     place: Option<String>,

@@ -16,6 +16,7 @@ pub(crate) mod explanation;
 mod chain;
 pub(crate) mod growth;
 pub(crate) mod issue;
+pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod markdown;
 pub(crate) mod names;

@@ -1,4 +1,4 @@
-//! What `maud` leaves to us when text from files and solvers goes into HTML, XML and links.
+//! What `maud` leaves to us when text from files and solvers goes into HTML and XML.
 
 use maud::{Markup, Render, html};
 
@@ -34,16 +34,6 @@ pub(super) fn join(parts: impl IntoIterator<Item: Render>, separator: impl Rende
     }
 }
 
-/// A relative path as a link: everything but unreserved characters and slashes is percent-encoded.
-pub(super) fn link(path: &str) -> String {
-    path.bytes().fold(String::with_capacity(path.len()), |link, byte| match byte {
-        b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'~' | b'/' => {
-            link + &char::from(byte).to_string()
-        }
-        other => link + &format!("%{other:02X}"),
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -62,10 +52,5 @@ mod tests {
         );
         assert_eq!(prose("a `b` c ` d").into_string(), "a <code>b</code> c ` d");
         assert_eq!(prose("plain").into_string(), "plain");
-    }
-
-    #[test]
-    fn a_link_cannot_name_a_scheme() {
-        assert_eq!(link("../a b/javascript:x?#%.csv"), "../a%20b/javascript%3Ax%3F%23%25.csv");
     }
 }

@@ -73,7 +73,10 @@ fn a_merge_lists_once_the_wrong_answer_that_two_runs_have_found() {
     let merged = folder.json("triage run1 run2 --out merged");
     assert_eq!(count(&merged["findings"]), 1, "{merged:#}");
     assert_eq!(count(&merged["unchecked_suspects"]), 0, "{merged:#}");
-    has(&folder.read("merged/triage.md"), &["| 2 | run1/hunt/findings/001 |"]);
+    has(
+        &folder.read("merged/triage.md"),
+        &["| [001](../run1/hunt/findings/001/finding.md) |", "| 2 |"],
+    );
 
     // A run that still goes on has no summary.
     std::fs::remove_file(folder.path("run1/summary.json")).expect("a summary");

@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use self::findings::{Hunts, list_own};
+use self::findings::{Hunts, link_findings, list_own};
 use self::gather::Runs;
 use crate::commands::gate::{Gate, describe_gap};
 use crate::commands::job::decisions::in_force;
@@ -430,6 +430,8 @@ impl Triaging<'_> {
         list.findings =
             [list_own(store, &self.findings.path, &self.known), self.hunts.findings.clone()]
                 .concat();
+        link_findings(&mut list.findings, &self.args.out);
+
         for defect in list.defects.iter().filter(|_| !in_force().all().is_empty()) {
             let decision =
                 in_force().find(&Identity::of_defect(Some(&defect.cause), &defect.script));

@@ -1,6 +1,6 @@
 //! The list of all defects: `triage.md`, and for programs `triage.json`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Write};
 
 use serde::{Deserialize, Serialize};
@@ -66,6 +66,12 @@ pub(crate) struct Finding {
     pub(crate) because: String,
     /// The folder of the smallest example.
     pub(crate) folder: String,
+    /// Its number in Markdown, as a link from the list to its report.
+    #[serde(skip)]
+    pub(crate) link: String,
+    /// The operators that tell it from other findings.
+    #[serde(skip)]
+    pub(crate) operators: BTreeSet<String>,
     /// How many of the runs have found it.
     pub(crate) runs: usize,
     /// The decision on it, or that it is known.
@@ -157,7 +163,7 @@ impl List {
         let link = |number| format!("[{number:03}]({})", locate_report(number));
 
         let (_, ranked_last) = split_ranked_last(&self.defects, |it| it.cause.doubt);
-        let mut out = self.summarise(&link);
+        let mut out = self.summarise(&link, &|it| it.link.clone());
         if !ranked_last.is_empty() {
             let count = counted(ranked_last.len(), "defect");
             let table = table(&ranked_last, &link);
@@ -177,10 +183,14 @@ impl List {
 
     /// The list for a terminal, which only counts the defects that are ranked last.
     pub(crate) fn brief(&self) -> String {
-        self.summarise(&|number| format!("{number:03}"))
+        self.summarise(&|number| format!("{number:03}"), &|it| plain_cell(&it.folder))
     }
 
-    fn summarise(&self, name: &dyn Fn(usize) -> String) -> String {
+    fn summarise(
+        &self,
+        name: &dyn Fn(usize) -> String,
+        name_finding: &dyn Fn(&Finding) -> String,
+    ) -> String {
         let unfinished = if self.stopped.is_some() { " (not finished)" } else { "" };
         let mut out = format!("# {}{unfinished}\n\n", self.heading());
 
@@ -190,7 +200,7 @@ impl List {
             out += &table(&shown, name);
         }
         out += &self.ranked_last_items();
-        out += &self.findings_table();
+        out += &self.findings_table(name_finding);
         if self.unchecked_suspects > 0 {
             let _ = writeln!(
                 out,
@@ -225,18 +235,23 @@ impl List {
         self.stopped.map_or(Ok(()), |stopped| writeln!(out, "\n{}", stopped.advice()))
     }
 
-    fn findings_table(&self) -> String {
+    fn findings_table(&self, name: &dyn Fn(&Finding) -> String) -> String {
         if self.findings.is_empty() {
             return String::new();
         }
 
-        let table = Table::of(&self.findings)
+        let mut table = Table::of(&self.findings)
+            .left("finding", name)
             .left("wrong answer, invalid model or crash", |it| {
                 let excuse = it.excuse.as_ref().map(|excuse| format!(" ({excuse})"));
                 plain_cell(&(it.because.clone() + &excuse.unwrap_or_default()))
             })
-            .right("runs", |it| it.runs)
-            .left("folder", |it| plain_cell(&it.folder));
+            .left("operators", |it| {
+                it.operators.iter().map(|it| code(&cell(it))).collect::<Vec<_>>().join(" ")
+            });
+        if self.findings.iter().any(|it| it.runs > 1) {
+            table = table.right("runs", |it| it.runs);
+        }
         format!("\n{table}")
     }
 

@@ -1,12 +1,13 @@
 //! Everything that is needed to run it again: commands, configurations, versions, seeds, and where
 //! the raw files are.
 
-use std::path::{Component, Path, PathBuf};
+use std::path::Path;
 
 use maud::{Markup, html};
 
 use super::defects::copyable;
-use crate::report::escape::{join, link};
+use crate::defects::reports::links::link_between;
+use crate::report::escape::join;
 use crate::report::study::{Experiment, Run, Study};
 use msf_support::shell::quote;
 use msf_support::storage::names;
@@ -74,31 +75,6 @@ fn render_run(run: &Run, page: &Path) -> Markup {
 
 /// A link from the page in the folder `page` to a file in `folder`, if that exists.
 pub(super) fn link_to(page: &Path, folder: &Path, file: &str, text: &str) -> Option<Markup> {
-    let target = || link(&relative(page, folder).join(file).display().to_string());
+    let target = || link_between(page, folder, file);
     folder.join(file).exists().then(|| html! { a href=(target()) { (text) } })
-}
-
-/// The path from one folder to another; both are made absolute first. If that fails, the other as
-/// it is.
-fn relative(from: &Path, to: &Path) -> PathBuf {
-    let (Ok(from), Ok(to)) = (from.canonicalize(), to.canonicalize()) else { return to.to_owned() };
-    let shared =
-        from.components().zip(to.components()).take_while(|(one, other)| one == other).count();
-    let up = from.components().skip(shared).map(|_| Component::ParentDir);
-    up.chain(to.components().skip(shared)).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn links_go_up_to_the_shared_folder_and_down_again() {
-        let folder = tempfile::tempdir().unwrap();
-        let (page, run) = (folder.path().join("out/page"), folder.path().join("runs/a b/001"));
-        std::fs::create_dir_all(&page).unwrap();
-        std::fs::create_dir_all(&run).unwrap();
-        assert_eq!(relative(&page, &run), Path::new("../../runs/a b/001"));
-        assert_eq!(relative(&run.join("."), &run), Path::new(""));
-    }
 }

@@ -1,14 +1,19 @@
 //! The wrong answers, invalid models and crashes of merged runs, each once.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::commands::job::decisions::in_force;
 use crate::commands::job::fuzz::earlier::Earlier;
 use crate::commands::job::recorded::read_labels;
+use crate::defects::hunt::findings::Report;
 use crate::defects::hunt::outcome::Defect;
+use crate::defects::hunt::outcome::names::REPORT;
 use crate::defects::hunt::unchecked::{Unchecked, read_outcome};
 use crate::defects::identity::{Identity, group_by_cause};
 use crate::defects::reports::Finding;
+use crate::defects::reports::links::link_between;
+use crate::defects::results::name_of;
 use crate::defects::store::Store;
 use msf_support::storage::names;
 
@@ -41,25 +46,40 @@ impl Hunts {
     }
 }
 
-/// The findings of a store whose view is in `folder`.
+/// The findings of a store whose view is in `folder`. Alike ones are one.
 pub(super) fn list_own(store: &Store, folder: &Path, known: &Earlier) -> Vec<Finding> {
     let target = &store.setting().conditions.target;
-    store
-        .findings()
-        .reports()
-        .iter()
-        .map(|it| describe(&it.defect, folder, target, known))
-        .collect()
+
+    let mut groups = BTreeMap::<&str, Vec<Finding>>::new();
+    for Report { defect, .. } in store.findings().reports() {
+        let first = defect.like.as_ref().unwrap_or(&defect.number);
+        groups.entry(first).or_default().push(describe(defect, folder, target, known));
+    }
+
+    // An excused finding must not hide an alike one that fails the check.
+    let choose = |group: Vec<Finding>| group.into_iter().min_by_key(|it| !it.fails_check);
+    groups.into_values().filter_map(choose).collect()
+}
+
+/// Links findings from a list in the folder `out`, which must exist.
+pub(super) fn link_findings(findings: &mut [Finding], out: &Path) {
+    for finding in findings {
+        let folder = Path::new(&finding.folder);
+        finding.link = format!("[{}]({})", name_of(folder), link_between(out, folder, REPORT));
+    }
 }
 
 fn describe(defect: &Defect, folder: &Path, target: &String, known: &Earlier) -> Finding {
-    let decision = in_force().find(&Identity::of_finding(defect)).map(ToString::to_string);
+    let identity = Identity::of_finding(defect);
+    let decision = in_force().find(&identity).map(ToString::to_string);
     let excuse = decision.or(known.has_settled(defect).then(|| "known".to_owned()));
     let is_of_target = defect.accuses_one_of(std::slice::from_ref(target));
 
     Finding {
         because: defect.explain(),
         folder: defect.folder(folder).display().to_string(),
+        link: String::new(),
+        operators: identity.operators,
         runs: 1,
         fails_check: is_of_target && !defect.once && excuse.is_none(),
         excuse,
