@@ -23,6 +23,8 @@ use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
 use msf_support::markdown::{code, plain};
 use msf_support::storage::{RunDirectory, names, read_json};
 
+const FINDING: &str = "finding";
+
 /// A new defect or finding.
 pub(super) struct New {
     pub(super) name: String,
@@ -38,6 +40,10 @@ pub(super) struct New {
 }
 
 impl New {
+    pub(super) fn is_finding(&self) -> bool {
+        self.name.starts_with(FINDING)
+    }
+
     pub(super) fn find_decision(&self) -> Option<&'static Decision> {
         in_force().find_in(self.script.parent()?)
     }
@@ -149,7 +155,7 @@ pub(super) fn findings(
             Some(_) => None,
         };
         New {
-            name: format!("finding {}", first.number),
+            name: format!("{FINDING} {}", first.number),
             why: plain(&first.because),
             symptom: None,
             script,
