@@ -127,6 +127,7 @@ impl CoverageRun {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::experiments::kind::Estimate;
 
     #[test]
     fn a_run_is_where_its_files_say() {
@@ -150,7 +151,8 @@ mod tests {
             (state.phase, state.measured, state.evaluations),
             (Phase::Measuring, (1, 4), 10)
         );
-        assert!((state.fraction(Some(0.0), 80.0, 0.0) - 0.25).abs() < 1e-12);
+        let estimate = Estimate { search: Some(0.0), measurement: 80.0, ..Estimate::default() };
+        assert!((state.fraction(estimate) - 0.25).abs() < 1e-12);
 
         let measured = Measured { solver: "z3".into(), totals: covered.totals(), progress };
         run.finish(&measured).unwrap();

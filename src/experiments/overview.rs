@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use super::kind::Estimate;
 use super::{ExperimentError, ExperimentFolder, Phase, Task, TaskState};
 
 /// Where one run stands.
@@ -14,6 +13,8 @@ pub(crate) struct Standing<'a> {
     pub(crate) fraction: f64,
     /// CPU seconds of solvers that all of it was thought to take before it began.
     pub(crate) planned_seconds: f64,
+    /// What it has taken so far.
+    pub(crate) spent_seconds: f64,
 }
 
 impl Standing<'_> {
@@ -51,11 +52,16 @@ impl<'a> Overview<'a> {
                 continue;
             }
             let state = folder.state_of(&task)?;
-            let Estimate { search, measurement, triage } =
-                plan.kind.estimate(plan, &task, &state)?;
-            let fraction = state.fraction(search, measurement, triage);
-            let planned_seconds = search.unwrap_or(measurement) + measurement + triage;
-            tasks.push(Standing { task, state, fraction, planned_seconds });
+            let estimate = plan.kind.estimate(plan, &task, &state)?;
+
+            let elapsed = if estimate.is_elapsed { state.elapsed_seconds } else { 0.0 };
+            tasks.push(Standing {
+                task,
+                state,
+                fraction: state.fraction(estimate),
+                planned_seconds: estimate.sum(),
+                spent_seconds: state.solver_seconds.max(elapsed),
+            });
         }
         let done: f64 = tasks.iter().map(|standing| standing.fraction).sum();
         let fraction = done / tasks.len().max(1) as f64;
@@ -78,7 +84,7 @@ impl<'a> Overview<'a> {
     pub(crate) fn left(&self) -> Option<Duration> {
         let begun = || self.tasks.iter().filter(|standing| standing.fraction > 0.0);
         let done: f64 = begun().map(|standing| standing.fraction * standing.planned_seconds).sum();
-        let took: f64 = begun().map(|standing| standing.state.solver_seconds).sum();
+        let took: f64 = begun().map(|standing| standing.spent_seconds).sum();
         let pace = Some(took / done).filter(|pace| pace.is_finite() && *pace > 0.0)?;
         let running = Some(self.running()).filter(|running| *running > 0)?;
         let open = || {
@@ -104,9 +110,9 @@ mod tests {
     /// Of each run: the part that is done, whether a process works on it, and CPU seconds of
     /// solvers; 100 were planned.
     fn left(plan: &Plan, runs: [(f64, bool, f64); 3]) -> Option<f64> {
-        let standing = |(task, (fraction, running, solver_seconds))| {
-            let state = TaskState { running, solver_seconds, ..TaskState::default() };
-            Standing { task, state, fraction, planned_seconds: 100.0 }
+        let standing = |(task, (fraction, running, spent_seconds))| {
+            let state = TaskState { running, ..TaskState::default() };
+            Standing { task, state, fraction, planned_seconds: 100.0, spent_seconds }
         };
         let overview =
             Overview { tasks: plan.tasks().zip(runs).map(standing).collect(), fraction: 0.0 };

@@ -191,7 +191,12 @@ impl ExperimentKind for Searches {
             .triage(task.arm)
             .map(|triage| triage.allowance(search.unwrap_or(0.0)).as_secs_f64());
         let census = self.census.as_ref().and(search).map(|search| CENSUS_SHARE * search);
-        Ok(Estimate { search, measurement, triage: triage.unwrap_or(0.0) + census.unwrap_or(0.0) })
+        Ok(Estimate {
+            search,
+            is_elapsed: config.stop.solver_budget.is_none() && search.is_some(),
+            measurement,
+            triage: triage.unwrap_or(0.0) + census.unwrap_or(0.0),
+        })
     }
 
     /// Names all missing solvers in one command, and fetches the releases of the census.

@@ -6,9 +6,10 @@ use std::time::Duration;
 use serde::Serialize;
 
 use super::ExperimentError;
+use super::kind::Estimate;
 use super::triage::Triaged;
 use crate::fuzzing::record::format::{GenerationRow, ResultRow};
-use crate::fuzzing::record::{read_population, read_summary};
+use crate::fuzzing::record::{read_clock, read_population, read_summary};
 use msf_support::storage::{RunDirectory, names, read_last_row, read_rows};
 
 /// What is done of a run.
@@ -45,6 +46,8 @@ pub(crate) struct TaskState {
     /// CPU seconds of all solver runs so far, of the search, of the measurement, and of a triage
     /// that is over.
     pub solver_seconds: f64,
+    /// Elapsed time of the search.
+    pub elapsed_seconds: f64,
     /// Members of the result set that were measured, and how many there are.
     pub measured: (usize, usize),
 }
@@ -89,6 +92,8 @@ impl TaskState {
 
     /// Takes the counts from the last finished generation of the search in `run`.
     pub(super) fn count_generations(&mut self, run: &Path) -> Result<(), ExperimentError> {
+        self.elapsed_seconds = read_clock(run).map_or(0.0, |it| it.wall_seconds);
+
         if let Some(last) = read_last_row::<GenerationRow>(&run.join(names::GENERATIONS))? {
             self.generations = last.generation;
             self.evaluations = last.total_evaluations;
@@ -98,23 +103,20 @@ impl TaskState {
         Ok(())
     }
 
-    /// The part that is done, from 0 to 1, of a search, a measurement and a triage that take so
-    /// many CPU seconds. A search whose length is not known counts as one that takes as long as the
-    /// measurement, and as nothing until it is over; a triage counts as nothing until it is over.
-    pub(crate) fn fraction(
-        &self,
-        search_seconds: Option<f64>,
-        measurement_seconds: f64,
-        triage_seconds: f64,
-    ) -> f64 {
-        let search = search_seconds.unwrap_or(measurement_seconds);
-        let all = search + measurement_seconds + triage_seconds;
-        let (share, measurement) = (search / all, measurement_seconds / all);
+    /// The part that is done, from 0 to 1. A triage, and a search whose length is not known, count
+    /// as nothing until they are over.
+    pub(crate) fn fraction(&self, estimate: Estimate) -> f64 {
+        let all = estimate.sum();
+        let share = estimate.search.unwrap_or(estimate.measurement) / all;
+        let measurement = estimate.measurement / all;
+
+        let searched =
+            if estimate.is_elapsed { self.elapsed_seconds } else { self.charged_seconds };
         let measured = self.measured.0 as f64 / self.measured.1.max(1) as f64;
         match self.phase {
             Phase::Waiting => 0.0,
             Phase::Searching => {
-                let part = search_seconds.map_or(0.0, |budget| self.charged_seconds / budget);
+                let part = estimate.search.map_or(0.0, |budget| searched / budget);
                 share * part.clamp(0.0, 1.0)
             }
             Phase::Measuring => share + measurement * measured,
@@ -127,6 +129,24 @@ impl TaskState {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn estimate(search: Option<f64>, triage: f64) -> Estimate {
+        Estimate { search, is_elapsed: false, measurement: 20.0, triage }
+    }
+
+    #[test]
+    fn a_search_that_ends_by_the_clock_is_as_far_as_its_clock() {
+        let state = TaskState {
+            phase: Phase::Searching,
+            charged_seconds: 40.0,
+            elapsed_seconds: 60.0,
+            ..TaskState::default()
+        };
+        let by_cpu = estimate(Some(80.0), 0.0);
+
+        assert!((state.fraction(by_cpu) - 0.4).abs() < 1e-12);
+        assert!((state.fraction(Estimate { is_elapsed: true, ..by_cpu }) - 0.6).abs() < 1e-12);
+    }
 
     #[test]
     fn a_run_is_finished_when_every_member_of_its_result_set_is_measured_at_the_limit() {
@@ -169,13 +189,13 @@ mod tests {
             (state.phase, state.measured, state.solver_seconds),
             (Phase::Measuring, (1, 2), 4.5)
         );
-        assert!((state.fraction(None, 20.0, 0.0) - 0.75).abs() < 1e-12);
-        assert!((state.fraction(Some(180.0), 20.0, 0.0) - 0.95).abs() < 1e-12);
+        assert!((state.fraction(estimate(None, 0.0)) - 0.75).abs() < 1e-12);
+        assert!((state.fraction(estimate(Some(180.0), 0.0)) - 0.95).abs() < 1e-12);
         measured("3,10,sat,1,1,sat,1,1\n5,10,sat,1,1,sat,1,1\n");
         assert_eq!(phase(), Phase::Finished);
         let state = || TaskState::of(root, limit, true).unwrap();
         assert_eq!(state().phase, Phase::Triaging);
-        assert!((state().fraction(Some(60.0), 20.0, 20.0) - 0.8).abs() < 1e-12);
+        assert!((state().fraction(estimate(Some(60.0), 20.0)) - 0.8).abs() < 1e-12);
         let triaged =
             serde_json::to_string(&Triaged { solver_seconds: 7.0, ..Triaged::default() }).unwrap();
         std::fs::write(root.join(names::TRIAGED), triaged).unwrap();

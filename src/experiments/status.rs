@@ -231,7 +231,13 @@ mod tests {
             solver_seconds: 1800.0,
             ..TaskState::default()
         };
-        let standing = |task| Standing { task, state, fraction: 0.25, planned_seconds: 7150.0 };
+        let standing = |task| Standing {
+            task,
+            state,
+            fraction: 0.25,
+            planned_seconds: 7150.0,
+            spent_seconds: state.solver_seconds,
+        };
         let mut overview = Overview { tasks: plan.tasks().map(standing).collect(), fraction: 0.25 };
         insta::assert_snapshot!(text(&overview, &plan, None), @r"
         arm  finished  measuring  searching  waiting  running  evaluations  solver time  done

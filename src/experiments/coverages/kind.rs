@@ -82,7 +82,7 @@ impl ExperimentKind for Coverages {
         // A guess: most scripts are decided early, so the mean solver run takes a tenth of the
         // limit.
         let measurement = seeds as f64 * f64::from(mutants) * config.limit.as_secs_f64() / 10.0;
-        Ok(Estimate { search: Some(0.0), measurement, triage: 0.0 })
+        Ok(Estimate { search: Some(0.0), measurement, ..Estimate::default() })
     }
 
     fn run(&self, run: &TaskRun<'_>) -> anyhow::Result<()> {

@@ -71,7 +71,7 @@ impl ExperimentKind for Hunts {
         Ok(Estimate {
             search: Some(config.scripts as f64 * limit / 10.0),
             measurement,
-            triage: 0.0,
+            ..Estimate::default()
         })
     }
 

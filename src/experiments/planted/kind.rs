@@ -78,7 +78,11 @@ impl ExperimentKind for Planted {
     }
 
     fn estimate(&self, _: &Plan, _: &Task<'_>, _: &TaskState) -> Result<Estimate, ExperimentError> {
-        Ok(Estimate { search: Some(self.budget.as_secs_f64()), ..Estimate::default() })
+        Ok(Estimate {
+            search: Some(self.budget.as_secs_f64()),
+            is_elapsed: true,
+            ..Estimate::default()
+        })
     }
 
     /// Fetches the solver, and looks for every function to plant.

@@ -22,7 +22,7 @@ fn overview<'a>(plan: &'a Plan, states: &[(&str, Phase, bool)]) -> Overview<'a> 
             .find(|(run, ..)| *run == task.to_string())
             .unwrap_or(("", Phase::Waiting, false));
         let state = TaskState { phase, running, ..TaskState::default() };
-        Standing { task, state, fraction: 0.0, planned_seconds: 0.0 }
+        Standing { task, state, fraction: 0.0, planned_seconds: 0.0, spent_seconds: 0.0 }
     };
     Overview { tasks: plan.tasks().map(standing).collect(), fraction: 0.0 }
 }
