@@ -84,11 +84,10 @@ impl RunStatus {
     /// What a newcomer wants to know of that, in one line.
     pub(super) fn line(&self) -> String {
         let progress = &self.progress;
-        let scripts = tallied(progress.evaluations, "script");
         let slow = grouped(progress.defects + progress.candidates);
 
         let mut parts = vec![
-            format!("tried {scripts}{}", per_second(progress.evaluations, progress.elapsed)),
+            format!("tried {}", count_tried(progress)),
             format!("{slow} seemed slow"),
             format!("{} confirmed", tallied(progress.defects, "defect")),
         ];
@@ -170,11 +169,22 @@ fn left(progress: &Progress, age: Duration) -> Option<String> {
     }
 }
 
+/// Such as "900 scripts (7.5/s) and 40 templates".
+fn count_tried(progress: &Progress) -> String {
+    let Progress { evaluations, templates, elapsed, .. } = *progress;
+    let with_rate = |count, thing| tallied(count, thing) + &per_second(count, elapsed);
+
+    match (evaluations, templates) {
+        (_, 0) => with_rate(evaluations, "script"),
+        (0, _) => with_rate(templates, "template"),
+        _ => format!("{} and {}", with_rate(evaluations, "script"), tallied(templates, "template")),
+    }
+}
+
 fn evaluated(progress: &Progress) -> Vec<String> {
     let most = progress.generations.map_or_default(|generations| format!("/{generations}"));
     vec![
-        tallied(progress.evaluations, "script")
-            + &per_second(progress.evaluations, progress.elapsed),
+        count_tried(progress),
         format!("generation {}{most}", progress.generation),
         tallied(progress.timeouts, "timeout"),
         format!("{} invalid", grouped(progress.invalid)),
@@ -398,5 +408,12 @@ mod tests {
         let by_cpu = Progress { solver_left: Some(Duration::from_secs(90)), ..progress };
         let line = RunStatus { progress: by_cpu, ..shown }.line();
         assert!(line.ends_with("confirmed, 1m30s of solver time left"), "{line}");
+    }
+
+    #[test]
+    fn templates_are_counted_apart_from_scripts() {
+        let both = Progress { templates: 60, ..shown().progress };
+        assert_eq!(count_tried(&both), "120 scripts (1.0/s) and 60 templates");
+        assert_eq!(count_tried(&Progress { evaluations: 0, ..both }), "60 templates (0.5/s)");
     }
 }

@@ -23,6 +23,8 @@ pub(crate) struct Progress {
     /// The generation that is evaluated.
     pub generation: u32,
     pub evaluations: u64,
+    /// Templates that were tried.
+    pub templates: u64,
     /// Confirmed defects so far, one for each cause.
     pub defects: u64,
     /// Whether the run learns the causes of its candidates.

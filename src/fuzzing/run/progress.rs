@@ -57,7 +57,8 @@ impl FuzzRun<'_> {
     pub(super) fn advanced(&self, earlier: Progress, spent: Spent) -> Progress {
         let elapsed = Duration::from_secs_f64(spent.wall_seconds.max(0.0));
         Progress {
-            evaluations: self.state.totals.evaluations + self.templates.tried,
+            evaluations: self.state.totals.evaluations,
+            templates: self.templates.tried,
             invalid: self.state.totals.invalid,
             timeouts: self.state.totals.timeouts,
             solver_share: (spent.core_seconds > 0.0)

@@ -275,7 +275,14 @@ fn warnings(study: &Study) -> Vec<String> {
     };
     differ("the target", study.distinct(|run| run.config.target.clone()));
     differ("the reference", study.distinct(|run| run.config.reference.clone()));
-    differ("the limit", study.distinct(|run| format!("{} s", short(run.limit_seconds()))));
+    let limit = |run: &Run| {
+        if run.config.searches_only_templates() {
+            "that of templates".to_owned()
+        } else {
+            format!("{} s", short(run.limit_seconds()))
+        }
+    };
+    differ("the limit", study.distinct(limit));
     // An experiment may be about populations.
     if study.experiments.is_empty() {
         differ("the population", study.distinct(|run| run.config.population.to_string()));
@@ -326,7 +333,12 @@ fn render_arms(study: &Study) -> Markup {
     let mut table = Table::of(&study.arms)
         .column("arm", |arm| Cell::text(&arm.label))
         .column("runs", |arm| Cell::count(arm.runs.len() as u64))
-        .column("evaluations", spread(0, |run| Some(run.sums.count as f64)));
+        .column(
+            "evaluations",
+            spread(0, |run| {
+                (!run.config.searches_only_templates()).then_some(run.sums.count as f64)
+            }),
+        );
     if study.runs().any(|run| run.total_lines().is_some()) {
         table =
             table.column("lines covered", spread(0, |run| Some(run.total_lines()? as f64))).column(
