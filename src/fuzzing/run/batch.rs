@@ -237,7 +237,9 @@ impl<'a> FuzzRun<'a> {
             // At once: every further script of this generation would pay for the same blocks.
             breakpoints.count(&details.behaviour.blocks);
         }
-        if let (Some(_), Some(counts)) = (self.setup.code, &evaluated.observation.coverage) {
+        if self.setup.has_partial_counts()
+            && let Some(counts) = &evaluated.observation.coverage
+        {
             self.state.archive.merge(counts);
         }
 

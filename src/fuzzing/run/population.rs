@@ -32,10 +32,8 @@ impl Known {
         Known { evaluated: Arc::new(evaluated), trace_lines, behaviour, scores: Vec::new() }
     }
 
-    /// A search with blocks counts the lines of only some scripts. Those counts add to the run's
-    /// coverage, but must not rank a script or enter a mean.
     pub(super) fn without_partial_counts(mut self, setup: &Setup<'_>) -> Self {
-        if setup.code.is_some() && self.coverage().is_some() {
+        if setup.has_partial_counts() && self.coverage().is_some() {
             Arc::make_mut(&mut self.evaluated).observation.coverage = None;
         }
         self

@@ -82,7 +82,7 @@ impl FuzzRun<'_> {
         // after it.
         let (aftermath, afterwards_seconds) = self.recorder.afterwards();
         let counts_lines = !self.setup.lines.file_of_slot.is_empty();
-        let members_have_lines = counts_lines && self.setup.code.is_none();
+        let members_have_lines = counts_lines && !self.setup.has_partial_counts();
         // A replay runs nothing whose speed could be told.
         let rate = if reason == StopReason::Replayed {
             0.0

@@ -118,6 +118,12 @@ pub(crate) struct Setup<'a> {
 }
 
 impl Setup<'_> {
+    /// A search with blocks counts the lines of only some scripts. Those counts add to the run's
+    /// coverage, but must not rank a script or enter a mean.
+    pub(super) fn has_partial_counts(&self) -> bool {
+        self.code.is_some()
+    }
+
     /// Tells the user, and the log.
     pub(super) fn warn(&self, note: &str) {
         tracing::warn!(target: TOLD, "{note}");

@@ -39,6 +39,8 @@ struct Quantity {
     axis: &'static str,
     meaning: &'static str,
     of: Of,
+    /// A run that has not counted it has 0 in its records.
+    is_counted_by: fn(&Run) -> bool,
     against: Against,
     /// Whether its axis begins at zero, because zero means something that is near.
     from_zero: bool,
@@ -48,19 +50,8 @@ impl Quantity {
     fn is_by_generation(&self) -> bool {
         self.against == Against::Generations
     }
-
-    /// Whether the run has counted the lines that it needs. Other records have 0 in their place.
-    fn is_counted_by(&self, run: &Run) -> bool {
-        match self.name {
-            LINES => run.total_lines().is_some(),
-            HYPERVOLUME => run.has_lines_of_scripts(),
-            _ => true,
-        }
-    }
 }
 
-const LINES: &str = "convergence-lines";
-const HYPERVOLUME: &str = "convergence-hypervolume";
 const COST: &str = "solver CPU time charged to the search [s]";
 
 const QUANTITIES: [Quantity; 5] = [
@@ -71,25 +62,28 @@ const QUANTITIES: [Quantity; 5] = [
         meaning: "The t-score grows with the target's time beyond the reference's, up to twice \
                   the limit (Eq. 1).",
         of: Of::Generation(|row| row.mean_t_score),
+        is_counted_by: |_| true,
         against: Against::SolverTime,
         from_zero: true,
     },
     Quantity {
-        name: LINES,
+        name: "convergence-lines",
         title: "Lines of the target covered so far",
         axis: "lines covered by the run [lines]",
         meaning: "Lines of the target that any script of the run executed.",
         of: Of::Generation(|row| row.total_lines as f64),
+        is_counted_by: |run| run.total_lines().is_some(),
         against: Against::SolverTime,
         from_zero: false,
     },
     Quantity {
-        name: HYPERVOLUME,
+        name: "convergence-hypervolume",
         title: "Hypervolume of the population",
         axis: "hypervolume [1000 lines]",
         meaning: "The volume that the population dominates in the three objectives; a larger one \
                   means a better front.",
         of: Of::Generation(|row| row.hypervolume),
+        is_counted_by: Run::has_lines_of_scripts,
         against: Against::SolverTime,
         from_zero: false,
     },
@@ -100,6 +94,7 @@ const QUANTITIES: [Quantity; 5] = [
         meaning: "Scripts of the population that the target did not answer within the search \
                   limit.",
         of: Of::Generation(|row| row.timeouts as f64),
+        is_counted_by: |_| true,
         against: Against::SolverTime,
         from_zero: true,
     },
@@ -110,6 +105,7 @@ const QUANTITIES: [Quantity; 5] = [
         meaning: "The population's mean t-score by generation, as in the paper's Fig. 4; \
                   generations differ in cost.",
         of: Of::Generation(|row| row.mean_t_score),
+        is_counted_by: |_| true,
         against: Against::Generations,
         from_zero: true,
     },
@@ -122,6 +118,7 @@ const RATE: Quantity = Quantity {
     meaning: "The slope is the rate of evaluations, which falls as the search breeds slower \
               scripts.",
     of: Of::Generation(|row| row.total_evaluations as f64),
+    is_counted_by: |_| true,
     against: Against::SolverTime,
     from_zero: true,
 };
@@ -133,6 +130,7 @@ const DISCOVERY: Quantity = Quantity {
     meaning: "Each defect that the triage confirmed counts from the evaluation of its first \
               script.",
     of: Of::Run(|run| run.discovery.as_ref().map_or_else(Steps::new, steps_of)),
+    is_counted_by: |_| true,
     against: Against::SolverTime,
     from_zero: true,
 };
@@ -144,6 +142,7 @@ const CONFIRMED: Quantity = Quantity {
     meaning: "The different causes that a run had confirmed by then; while the curve rises, a \
               longer run would find more.",
     of: Of::Run(|run| run.confirmed.as_ref().map_or_else(Steps::new, steps_of)),
+    is_counted_by: |_| true,
     against: Against::ElapsedTime,
     from_zero: true,
 };
@@ -155,6 +154,7 @@ const BLOCKS: Quantity = Quantity {
     meaning: "Machine code that any script of the run executed; while the curve rises, a longer \
               run would test more.",
     of: Of::Run(|run| reached(run, |row| Some(row.blocks))),
+    is_counted_by: |_| true,
     against: Against::SolverTime,
     from_zero: true,
 };
@@ -201,7 +201,7 @@ pub(super) fn rate_figure(study: &Study, width: f64) -> Figure {
 pub(super) fn figures(study: &Study, width: f64) -> Vec<Figure> {
     let is_told = |quantity: &&Quantity| {
         let may_count_later = |run: &Run| run.generations.is_empty() && !run.is_finished();
-        study.runs().any(|run| quantity.is_counted_by(run) || may_count_later(run))
+        study.runs().any(|run| (quantity.is_counted_by)(run) || may_count_later(run))
     };
     let is_measured = |it: &&Quantity| {
         matches!(
@@ -255,7 +255,7 @@ fn of_each_run(arm: &Arm, quantity: &Quantity) -> Vec<Steps> {
         Of::Run(of) => of(run),
     };
 
-    let runs = arm.runs.iter().filter(|run| quantity.is_counted_by(run));
+    let runs = arm.runs.iter().filter(|run| (quantity.is_counted_by)(run));
     let curves = runs.map(|run| (curve(run), run.is_finished())).collect();
     if quantity.is_by_generation() { comparable(curves) } else { prolong_finished(curves) }
 }
