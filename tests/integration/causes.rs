@@ -211,3 +211,25 @@ fn a_binary_with_symbols_names_its_loop_and_a_stripped_one_has_counters() {
         "{stuck}"
     );
 }
+
+#[test]
+fn a_rewrite_that_is_lost_below_a_quantifier_is_the_same_defect() {
+    let ground = "(declare-const a Int)(declare-const b (_ BitVec 32))(assert (distinct \
+                  (bvudiv b (ite (= 3.0 (to_real a)) #x00000001 b)) \
+                  (bvudiv b (ite (= a 3) #x00000001 b))))(check-sat)";
+    let quantified = "(declare-const a Bool)(declare-const b Real)(assert (ite a true \
+                      (forall ((c Int) (d Int)) (distinct (to_real d) (to_real c) b))))(check-sat)";
+    let folder = Folder::new(ground, &["cvc5@1.3.2", "cvc5@1.4.2", "z3@5.4.2"]);
+    folder.write("b.smt2", quantified);
+
+    let limit = option(limit_for("cvc5@1.3.2", quantified, Duration::from_millis(500)));
+    let triage = folder.json(&format!(
+        "triage a.smt2 b.smt2 --target cvc5@1.4.2 --reference cvc5@1.3.2 --limit {limit} \
+         --confirm-limit {limit} --no-explain --out out"
+    ));
+
+    let defects = triage["defects"].as_array().expect("a list");
+    assert_eq!(defects.len(), 1, "{triage:#}");
+    assert_eq!(defects[0]["cause"]["missing_rewrite"], true);
+    assert_eq!(defects[0]["severity"]["members"], 2);
+}

@@ -1,19 +1,24 @@
 //! Asks a solver to `simplify` terms, and reads its results.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::time::Duration;
+
+use rustc_hash::FxHashMap;
 
 use super::examine::Work;
 use super::masking::declarations;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::caveats::Caveat;
+use msf_smt::operator::declarations::used_symbols;
 use msf_smt::operator::normal::{Opening, opened};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::printer::print_term;
-use msf_smt::smtlib::script::Script;
+use msf_smt::smtlib::script::{Command, Declaration, Script};
 use msf_smt::smtlib::signature::table;
-use msf_smt::smtlib::term::{Head, TermId};
+use msf_smt::smtlib::symbol::Symbol;
+use msf_smt::smtlib::term::{Head, TermId, Terms};
 use msf_solvers::evaluate::written::text_for;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::Solver;
@@ -44,11 +49,39 @@ pub(super) fn simplify(
     Ok(results.map(|it| (!it.contains("(error ")).then(|| it.trim().to_owned())).collect())
 }
 
+/// The applications among these terms that one question can have. A solver gets their bound
+/// variables as constants, so each name must be free, and stand for one sort.
+pub(super) fn choose_askable(script: &Script, terms: impl Iterator<Item = TermId>) -> Vec<TermId> {
+    let mut taken = used_symbols(script);
+    taken.extend(script.declarations().map(|it| it.name));
+    let is_free = |name: Symbol| !taken.contains(&name) && table().named(name.as_str()).is_empty();
+
+    let mut sorts = FxHashMap::default();
+    let mut can_declare =
+        |(name, sort)| is_free(name) && *sorts.entry(name).or_insert(sort) == sort;
+
+    let applications = terms.filter(|&term| !script.terms.arguments(term).is_empty());
+    applications
+        .filter(|&it| script.terms.free_variables(it).into_iter().all(&mut can_declare))
+        .collect()
+}
+
+/// The script's declarations, and a constant for each variable that is bound outside these terms.
+fn declare_for(script: &Script, terms: &[TermId]) -> Script {
+    let variables: BTreeSet<_> = terms.iter().flat_map(|&term| script.terms.free(term)).collect();
+    let declare =
+        |(name, sort)| Command::Declare(Declaration { name, parameters: Vec::new(), sort });
+
+    let mut declared = declarations(script);
+    declared.commands.extend(variables.into_iter().map(declare));
+    declared
+}
+
 /// The commands that ask a solver to simplify these terms; `None` if there are none, or its dialect
 /// cannot spell them.
 pub(super) fn question(solver: &Solver, script: &Script, terms: &[TermId]) -> Option<String> {
     terms.first()?;
-    let mut text = text_for(&declarations(script), solver).ok()?;
+    let mut text = text_for(&declare_for(script, terms), solver).ok()?;
     for &term in terms {
         let term = print_term(&script.terms, term, solver.profile.dialect).ok()?;
         let _ = writeln!(text, "(simplify {term})\n(echo \"{END}\")");
@@ -93,7 +126,7 @@ pub(super) fn read_result(
     result: &str,
     dialect: Dialect,
 ) -> Option<TermId> {
-    let declared = declarations(script).to_text(dialect).ok()?;
+    let declared = declare_for(script, &[term]).to_text(dialect).ok()?;
     let is_total = result.contains("_total ");
     let result = with_public_names(result);
     let text = format!("{declared}(assert (= {result} {result}))");
@@ -114,12 +147,39 @@ pub(super) fn read_result(
     {
         return None;
     }
-    Some(script.terms.import(&read.terms, result))
+
+    let variables = script.terms.free_variables(term);
+    let mut bind_again = |terms: &mut Terms, part| {
+        let is_this = |it: &&(Symbol, _)| read.terms.head(part) == Head::Constant(it.0);
+        variables.iter().find(is_this).map(|&(name, sort)| terms.bound(name, sort))
+    };
+    Some(script.terms.rebuild(&read.terms, result, &mut bind_again))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_term_below_a_quantifier_is_asked_about_and_its_result_is_bound_there() {
+        let mut script = Script::read(
+            "(declare-const a Int)(assert (forall ((x Int)) (> (+ x 0) a)))\
+             (assert (exists ((x Real)) (> x 1.0)))(assert (exists ((a Bool)) (not a)))",
+        );
+        let print = |script: &Script, term| {
+            print_term(&script.terms, term, Dialect::SmtLib26).expect("a term")
+        };
+
+        let mut asked = choose_askable(&script, script.terms.subterms(script.assertions()));
+        asked.retain(|&it| !script.terms.is_closed(it));
+        let texts: Vec<String> = asked.iter().map(|&it| print(&script, it)).collect();
+        assert_eq!(texts, ["(+ x 0)", "(> (+ x 0) a)"]);
+
+        let result =
+            read_result(&mut script, asked[1], "(< a x)", Dialect::SmtLib26).expect("read");
+        assert_eq!(print(&script, result), "(< a x)");
+        assert_eq!(script.terms.free_variables(result), script.terms.free_variables(asked[1]));
+    }
 
     #[test]
     fn internal_operators_are_read_by_their_public_names_where_they_mean_the_same() {

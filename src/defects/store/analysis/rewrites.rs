@@ -1,6 +1,6 @@
 //! Rewrites that the target lacks and another version of it has. Both are asked to `simplify` each
-//! subterm. A difference is a cause if the target is quick on the script with the reference's
-//! result.
+//! subterm, also below quantifiers. A difference is a cause if the target is quick on the script
+//! with the reference's result.
 
 use std::collections::BTreeMap;
 
@@ -12,10 +12,10 @@ use crate::defects::oracle::prover::screening;
 use crate::defects::store::masking::{hidden, replaced};
 use crate::defects::store::operators::{Operators, rewrite_of};
 use crate::defects::store::probes::{MOST_TOKENS, Rewrite};
-use crate::defects::store::simplification::{is_value, read_result, words};
+use crate::defects::store::simplification::{choose_askable, is_value, read_result, words};
 use msf_smt::smtlib::printer::print_term;
-use msf_smt::smtlib::script::Script;
-use msf_smt::smtlib::term::{TermId, Terms};
+use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::term::{Head, TermId, Terms};
 use msf_solvers::evaluate::runtime::ran_out;
 
 /// Differences that are tested in one script.
@@ -112,6 +112,11 @@ impl Analysis<'_> {
         {
             for Difference { term, of_reference, .. } in terms {
                 let mut script = unfolded.as_ref().unwrap_or(script).clone();
+                // A probe puts the term where no variable is bound.
+                if !script.terms.is_closed(term) {
+                    continue;
+                }
+
                 let result = read_result(
                     &mut script,
                     term,
@@ -196,9 +201,7 @@ impl Analysis<'_> {
         }
 
         let terms = &script.terms;
-        let is_application =
-            |&term: &TermId| terms.is_closed(term) && !terms.arguments(term).is_empty();
-        let asked: Vec<TermId> = terms.subterms(roots).filter(is_application).collect();
+        let asked = choose_askable(script, terms.subterms(roots));
         let results = self.solvers.simplify(script, &asked, self.work)?;
 
         let mut differing = FxHashSet::default();
@@ -210,21 +213,32 @@ impl Analysis<'_> {
                 continue;
             };
 
+            if words(&of_target) == words(&of_reference) {
+                continue;
+            }
+
             // Two different values lack no rewrite: one of the solvers is wrong.
-            if is_value(&of_target) && is_value(&of_reference) && of_target != of_reference {
+            if (is_value(&of_target) && is_value(&of_reference)) || is_opaque(script, term) {
                 differing.insert(term);
-            } else if words(&of_target) != words(&of_reference)
-                && let Some(operator) = rewrite_of(terms, term)
-            {
+            } else if let Some(operator) = rewrite_of(terms, term) {
                 differing.insert(term);
-                differences.entry(operator).or_default().push(Difference {
-                    term,
-                    of_target,
-                    of_reference,
-                });
+                let difference = Difference { term, of_target, of_reference };
+                differences.entry(operator).or_default().push(difference);
             }
         }
         Ok(differences)
+    }
+}
+
+/// Whether a term is a binder or calls a recursive definition. Its difference is not that of the
+/// operator around it, and cannot be unfolded like that of a `let` or another definition.
+fn is_opaque(script: &Script, term: TermId) -> bool {
+    match script.terms.head(term) {
+        Head::Forall | Head::Exists | Head::Binder(_) => true,
+        Head::Function(name) => script.commands.iter().any(|command| {
+            matches!(command, Command::DefineRecursive(all) if all.iter().any(|it| it.name == name))
+        }),
+        _ => false,
     }
 }
 
