@@ -203,12 +203,16 @@ impl Location {
             Err(why) => return writeln!(out, "{} gives no stacks: {why}.", plain(&self.target)),
         };
         if let Some(function) = self.function() {
-            writeln!(
-                out,
-                "It is in {} in {:.0} % of the samples. The fix may be elsewhere.\n",
-                code(function),
-                100.0 * stacks.share(function)
-            )?;
+            let percent = (100.0 * stacks.share(function)).round();
+            let function = code(function);
+
+            // The loop of a growth defect comes from smaller sizes, at which the search may differ.
+            if percent == 0.0 {
+                writeln!(out, "Smaller sizes loop in {function}, but this one does not.\n")?;
+            } else {
+                let share = format!("{percent} % of the samples");
+                writeln!(out, "It is in {function} in {share}. The fix may be elsewhere.\n")?;
+            }
         }
         writeln!(
             out,

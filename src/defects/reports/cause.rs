@@ -94,8 +94,10 @@ impl CauseReport {
     /// The cause in a line of Markdown: the change in the solver, and what the example needs.
     pub(crate) fn headline(&self) -> String {
         let Some(diagnosis) = &self.diagnosis else { return self.summary.clone() };
-        let chain = self.growth.as_ref().and_then(|it| it.chain.as_ref());
-        diagnosis.headline(&self.summary, self.sufficient, chain)
+
+        let has_chain = self.growth.as_ref().is_some_and(|it| it.chain.is_some());
+        let has_moved = self.function.as_deref().is_some_and(|it| diagnosis.is_refuted_by(it));
+        diagnosis.headline(&self.summary, self.sufficient || has_chain || has_moved)
     }
 
     /// The headline for a table of several defects.
@@ -167,8 +169,8 @@ impl CauseReport {
     }
 
     /// The function in which the target loops, for a table.
-    pub(crate) fn function_cell(&self, shorten: fn(&str) -> &str) -> String {
-        let show = |name: &String| code(&cell(shorten(name)));
+    pub(crate) fn function_cell(&self) -> String {
+        let show = |name: &String| code(&cell(name));
         let own = self.own_function.as_ref().map(show);
         let own = own.map_or_default(|name| format!("; more than other defects in {name}"));
         self.function.as_ref().map_or_else(|| "-".to_owned(), |name| show(name) + &own)
@@ -360,6 +362,24 @@ mod tests {
 
     use super::*;
     use crate::defects::growth::Law;
+
+    #[test]
+    fn a_headline_names_no_class_that_the_longer_run_is_not_stuck_in() {
+        let headline = |component: &str, function: &str| {
+            let stored = json!({
+                "summary": "slow", "function": function,
+                "diagnosis": {
+                    "last_good": "1", "first_bad": "2", "robustness": "stable", "answer": "verified",
+                    "component": component, "place": "rewriter::apply",
+                },
+            });
+            serde_json::from_value::<CauseReport>(stored).expect("a cause").headline()
+        };
+
+        assert_eq!(headline("rewriter", "rewriter::visit"), "`rewriter` (1 → 2): slow");
+        assert_eq!(headline("rewriter", "blaster::apply"), "slow (1 → 2)");
+        assert_eq!(headline("strings", "blaster::apply"), "the string solver (1 → 2): slow");
+    }
 
     #[test]
     fn a_law_that_no_other_form_shows_is_not_reliable() {

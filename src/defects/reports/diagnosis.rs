@@ -4,7 +4,6 @@
 use serde::{Deserialize, Serialize};
 
 use crate::defects::explain::Component;
-use crate::defects::growth::Chain;
 use crate::defects::oracle::verification::Trust;
 use msf_solvers::solver::profile::Version;
 use msf_solvers::solver::settings::{OptionChange, OptionChangeKind};
@@ -66,18 +65,27 @@ impl Diagnosis {
     }
 
     /// The change in the solver in a line of Markdown, with a `summary` of what the example needs.
-    /// A sufficient rewrite or the chain of a loop says more than the component.
-    pub(crate) fn headline(&self, summary: &str, suffices: bool, chain: Option<&Chain>) -> String {
+    /// A better place, such as a sufficient rewrite or a loop, leaves the component out.
+    pub(crate) fn headline(&self, summary: &str, has_better_place: bool) -> String {
         let summary = match self.describe_workaround() {
             Some(workaround) => format!("{summary}; {workaround}"),
             None => summary.to_owned(),
         };
 
-        let component = self.component.as_ref().filter(|_| !suffices && chain.is_none());
+        let component = self.component.as_ref().filter(|_| !has_better_place);
         match self.describe_cure().or_else(|| component.map(ToString::to_string)) {
             Some(change) => format!("{change} ({}): {summary}", self.range()),
             None => format!("{summary} ({})", self.range()),
         }
+    }
+
+    /// Whether the component is only the class in which a short run was stuck, and a longer run is
+    /// stuck in this function of another class.
+    pub(super) fn is_refuted_by(&self, function: &str) -> bool {
+        let Some(Component::Other(class)) = &self.component else { return false };
+        let is_of_class = |function: &str| function.starts_with(&format!("{class}::"));
+
+        self.place.as_deref().is_some_and(is_of_class) && !is_of_class(function)
     }
 
     /// Whether the version that answers is the newer one, so that nothing has regressed.

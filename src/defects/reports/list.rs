@@ -72,6 +72,9 @@ pub(crate) struct Finding {
     /// The operators that tell it from other findings.
     #[serde(skip)]
     pub(crate) operators: BTreeSet<String>,
+    /// Whether another finding stands for its cause in the table.
+    #[serde(skip)]
+    pub(crate) is_repeat: bool,
     /// How many of the runs have found it.
     pub(crate) runs: usize,
     /// The decision on it, or that it is known.
@@ -235,12 +238,16 @@ impl List {
         self.stopped.map_or(Ok(()), |stopped| writeln!(out, "\n{}", stopped.advice()))
     }
 
+    fn distinct_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(|it| !it.is_repeat)
+    }
+
     fn findings_table(&self, name: &dyn Fn(&Finding) -> String) -> String {
         if self.findings.is_empty() {
             return String::new();
         }
 
-        let mut table = Table::of(&self.findings)
+        let mut table = Table::of(self.distinct_findings())
             .left("finding", name)
             .left("wrong answer, invalid model or crash", |it| {
                 let excuse = it.excuse.as_ref().map(|excuse| format!(" ({excuse})"));
@@ -261,7 +268,7 @@ impl List {
         let all = self.defects.len();
         let scripts = counted(self.scripts, "script");
         if all == 0 && !self.findings.is_empty() {
-            let findings = counted(self.findings.len(), "finding");
+            let findings = counted(self.distinct_findings().count(), "finding");
             return format!("{findings} in {scripts}, and no slow defect");
         }
         if all == 0 {
@@ -292,7 +299,10 @@ fn table(defects: &[&DefectReport], name: &dyn Fn(usize) -> String) -> String {
     let mut table = Table::of(defects)
         .right(first, |it| name(it.number))
         .left("cause", |it| it.cause.headline_cell())
-        .left("stuck in", |it| it.cause.function_cell(without_namespaces))
+        .left("stuck in", |it| {
+            let function = it.cause.function.as_deref().map(without_namespaces);
+            function.map_or_else(|| "-".to_owned(), |it| code(&cell(it)))
+        })
         .left("fails on", |it| match &it.cause.growth {
             Some(growth) => format!("n = {}", growth.size),
             None => code(&cell(&assertions_in_brief(&it.script))),

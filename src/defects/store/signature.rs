@@ -168,12 +168,12 @@ impl Signature {
         Signature { operators: operators.collect(), ..self.clone() }
     }
 
-    /// The cause in a line of Markdown, as the row of its defect has it.
+    /// The cause in a line of Markdown, as far as short runs show it.
     pub(crate) fn headline(&self) -> String {
         let summary = self.key().to_string();
-        let chain = self.growing.as_ref().and_then(|it| it.chain.as_ref());
+        let has_chain = self.growing.as_ref().is_some_and(|it| it.chain.is_some());
         match &self.diagnosis {
-            Some(diagnosis) => diagnosis.headline(&summary, self.rewrites.sufficient, chain),
+            Some(diagnosis) => diagnosis.headline(&summary, self.rewrites.sufficient || has_chain),
             None => summary,
         }
     }

@@ -14,7 +14,6 @@ use crate::defects::store::views::withdrawn_in;
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::Summary;
 use crate::fuzzing::run::{StopReason, Templates};
-use crate::migrations::read_config;
 use crate::report::junit::{Case, Outcome, junit};
 use msf_smt::template::EXAMPLE_SIZE;
 use msf_support::markdown::{code, fenced, plain};
@@ -47,8 +46,11 @@ pub(super) fn write(
         None if summary.is_final() => Outcome::Passed,
         None => Outcome::Skipped(summary.stop_reason.clone()),
     };
-    let mut page =
-        Page { run, text: heading(run.root(), summary, news, earlier)?, cases: Vec::new() };
+    let mut page = Page {
+        run,
+        text: heading(summary, &describe_tried(run.root(), summary), news, earlier),
+        cases: Vec::new(),
+    };
     page.text.extend(incomplete.map(|why| format!("\n**No pass**, because {why}.\n")));
     page.text.extend(unexamined(summary, unreduced));
     page.case("search", search);
@@ -108,33 +110,25 @@ pub(super) fn describe_tried(run: &Path, summary: &Summary) -> String {
     }
 }
 
-fn heading(
-    run: &Path,
-    summary: &Summary,
-    news: &[&New],
-    earlier: &Earlier,
-) -> anyhow::Result<String> {
+fn heading(summary: &Summary, tried: &str, news: &[&New], earlier: &Earlier) -> String {
     let findings = news.iter().filter(|it| it.is_finding()).count();
     let regressions = news.iter().filter(|it| it.no_regression.is_none()).count();
     let returned = earlier.returned().count();
-    // Only an earlier version can show that the target has become worse.
-    let can_regress = !news.is_empty() && read_config(run)?.has_versions();
 
     let counts = [
         Some(counted(news.len() - findings, "new defect")),
         (findings > 0).then(|| counted(findings, "new finding")),
-        can_regress.then(|| counted(regressions, "regression")),
+        (!news.is_empty()).then(|| counted(regressions, "regression")),
         (returned > 0).then(|| format!("{} back", counted(returned, "fixed defect"))),
     ];
-    let tried = describe_tried(run, summary);
-    Ok(format!(
+    format!(
         "# {}\n\n{} against {}: {tried}, seed {}, stopped by: {}.\n",
         counts.into_iter().flatten().collect::<Vec<_>>().join(", "),
         plain(&summary.target),
         plain(&summary.reference),
         summary.seed,
         summary.stop_reason
-    ))
+    )
 }
 
 /// The text of `summary.md`, and the cases of `junit.xml`.

@@ -109,8 +109,7 @@ pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<
 }
 
 fn in_brief(cause: &CauseReport) -> String {
-    let stuck =
-        cause.function.as_ref().map(|_| format!("stuck in {}", cause.function_cell(|name| name)));
+    let stuck = cause.function.as_ref().map(|_| format!("stuck in {}", cause.function_cell()));
     // The headline of a diagnosed cause has its releases.
     let onset = if cause.diagnosis.is_none() { cause.onset.as_ref() } else { None };
     let onset = onset.map(|it| format!("{} answers and {} does not", it.good, it.bad));

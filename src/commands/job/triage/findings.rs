@@ -1,12 +1,10 @@
 //! The wrong answers, invalid models and crashes of merged runs, each once.
 
-use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::commands::job::decisions::in_force;
 use crate::commands::job::fuzz::earlier::Earlier;
 use crate::commands::job::recorded::read_labels;
-use crate::defects::hunt::findings::Report;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::REPORT;
 use crate::defects::hunt::unchecked::{Unchecked, read_outcome};
@@ -46,19 +44,21 @@ impl Hunts {
     }
 }
 
-/// The findings of a store whose view is in `folder`. Alike ones are one.
+/// The findings of a store whose view is in `folder`, in the store's order.
 pub(super) fn list_own(store: &Store, folder: &Path, known: &Earlier) -> Vec<Finding> {
     let target = &store.setting().conditions.target;
+    let reports = store.findings().reports();
+    let mut findings: Vec<Finding> =
+        reports.iter().map(|it| describe(&it.defect, folder, target, known)).collect();
 
-    let mut groups = BTreeMap::<&str, Vec<Finding>>::new();
-    for Report { defect, .. } in store.findings().reports() {
-        let first = defect.like.as_ref().unwrap_or(&defect.number);
-        groups.entry(first).or_default().push(describe(defect, folder, target, known));
+    for group in group_by_cause(0..reports.len(), |&it| Identity::of_finding(&reports[it].defect)) {
+        // An excused finding must not hide an alike one that fails the check.
+        let shown = group.iter().min_by_key(|&&it| !findings[it].fails_check);
+        for place in &group {
+            findings[*place].is_repeat = Some(place) != shown;
+        }
     }
-
-    // An excused finding must not hide an alike one that fails the check.
-    let choose = |group: Vec<Finding>| group.into_iter().min_by_key(|it| !it.fails_check);
-    groups.into_values().filter_map(choose).collect()
+    findings
 }
 
 /// Links findings from a list in the folder `out`, which must exist.
@@ -80,6 +80,7 @@ fn describe(defect: &Defect, folder: &Path, target: &String, known: &Earlier) ->
         folder: defect.folder(folder).display().to_string(),
         link: String::new(),
         operators: identity.operators,
+        is_repeat: false,
         runs: 1,
         fails_check: is_of_target && !defect.once && excuse.is_none(),
         excuse,

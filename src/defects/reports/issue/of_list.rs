@@ -55,7 +55,7 @@ impl List {
                 false => "not known",
             })
             .left("cause", |(defect, _)| defect.cause.headline_cell())
-            .left("stuck in", |(defect, _)| defect.cause.function_cell(|name| name));
+            .left("stuck in", |(defect, _)| defect.cause.function_cell());
         let head = format!("{target}: {defects}{origin}\n\n{table}{}", self.ranked_last_items());
 
         let sections: Vec<String> = texts
