@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Reproduces a list of results/defects: an hour of the default search with one job, and a further triage.
+# Reproduces a list of results/defects: an hour of the default search with one job.
 #
 #   scripts/measurements/defects.sh PROGRAM z3|cvc5|cvc5-z3|z3str3 [STEP…]
 #
-# The steps are `search`, `triage` and `publish`; the default is all three. The run stays in runs/defects,
+# The steps are `search` and `publish`; the default is both. The run stays in runs/defects,
 # and a search that was interrupted continues.
 set -euo pipefail
 
@@ -16,9 +16,9 @@ fail() {
 program=$(realpath -se "$(command -v "$1")")
 name=$2
 shift 2
-[ $# != 0 ] || set -- search triage publish
+[ $# != 0 ] || set -- search publish
 for step in "$@"; do
-    [[ $step =~ ^(search|triage|publish)$ ]] || fail "$step is no step: name search, triage or publish"
+    [[ $step =~ ^(search|publish)$ ]] || fail "$step is no step: name search or publish"
 done
 
 cd "$(dirname "$0")/../.."
@@ -56,11 +56,7 @@ search() {
     fi
 }
 
-triage() {
-    "$program" triage "$run" --out "$run/triage" --budget 8m --jobs 1 >/dev/null
-}
-
-# Prints the numbers of the confirmed defects that are not folded, the first of the list first.
+# Prints the numbers of the confirmed defects that are not ranked last, the first of the list first.
 print_listed() {
     python3 -c '
 import json, sys
@@ -69,22 +65,11 @@ for defect in json.load(sys.stdin)["defects"]:
         print("{number:03}".format(**defect))' <"$run/triage/triage.json"
 }
 
-# Prints the number and the title of each wrong answer or crash of the target, without probable duplicates.
-print_findings() {
-    python3 -c '
-import json, pathlib, sys
-for file in sorted(pathlib.Path(sys.argv[1]).glob("hunt/findings/*/finding.json")):
-    finding = json.loads(file.read_text())["defect"]
-    if sys.argv[2] in finding["solvers"] and not finding["like"]:
-        print(finding["number"], finding["because"])' "$run" "$target"
-}
-
 publish_findings() {
-    local number title heading='\n## Wrong answers and crashes\n'
-    print_findings | while read -r number title; do
+    local number
+    sed -nE 's,^\| \[([0-9]+)\]\(\.\./hunt/.*,\1,p' "$run/triage/triage.md" | while read -r number; do
         cp "$run/hunt/findings/$number/finding.md" "$list/finding-$number.md"
-        printf '%b- [%s](finding-%s.md): %s\n' "$heading" "$number" "$number" "$title" >>"$list/README.md"
-        heading=
+        sed -i "s,(../hunt/findings/$number/finding.md),(finding-$number.md)," "$list/README.md"
     done
 }
 
@@ -102,6 +87,9 @@ pack_run() {
 
 publish() {
     local numbers number folder evidence
+    # This examines nothing more, but has the program write all reports anew.
+    "$program" triage "$run" --out "$run/triage" --budget 1ms >/dev/null
+
     mapfile -t numbers < <(print_listed)
     [ ${#numbers[@]} != 0 ] || fail "$run lists no defect: search first"
 
@@ -116,8 +104,8 @@ publish() {
         install -D -m 644 -t "$list/$number" "$folder"/{"$evidence",issue.md}
         sed -i "s,(clusters/$number/report.md),($number/issue.md)," "$list/README.md"
     done
-    # The other defects get no folder.
-    sed -i -E 's,\[([0-9]+)\]\(clusters/[^)]*\),\1,' "$list/README.md"
+    publish_findings
+    sed -i -E -f scripts/measurements/drop-links.sed "$list/README.md"
 
     # Flame graphs are large, so only the first report keeps its own.
     find "$run/triage/clusters/${numbers[0]}" \( -name report.md -o -name flamegraph.svg \) -exec cp -t "$list/${numbers[0]}" {} +
@@ -125,14 +113,12 @@ publish() {
         grep -vF '(flamegraph.svg)' "$run/triage/clusters/$number/report.md" | cat -s >"$list/$number/report.md"
     done
 
-    publish_findings
     pack_run
 }
 
 for step in "$@"; do
     case $step in
     search) search ;;
-    triage) triage ;;
     publish) publish ;;
     esac
 done

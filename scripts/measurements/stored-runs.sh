@@ -112,8 +112,7 @@ causes() {
         if [ ! -f "$list" ]; then
             "$program" triage "$experiment/runs/$run/population" --target z3str3 --reference cvc4 \
                 --limit 5s --confirm-limit 5s --no-explain --out "$out" >/dev/null
-            # The reports are not published, so their links go.
-            sed -E 's,\[([0-9]+)\]\(clusters/[^)]*\),\1,' "$out/triage.md" >"$list"
+            sed -E -f scripts/measurements/drop-links.sed "$out/triage.md" >"$list"
         fi
         echo "$list:$(sed -n '1s/^#//p' "$list")"
     done

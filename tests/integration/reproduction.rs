@@ -140,11 +140,16 @@ fn the_commands_of_published_defects_show_their_claims() {
 
 #[test]
 fn the_commands_of_published_wrong_answers_show_them() {
-    let pages = below(&results().join("wrong-answers"))
-        .into_iter()
-        .filter_map(|it| fs::read_to_string(it).ok());
-    let pages: Vec<String> = pages.filter(|page| page.contains("## How to reproduce")).collect();
+    let files = below(&results().join("defects")).into_iter().flat_map(|list| below(&list));
+    let pages = files.filter_map(|it| fs::read_to_string(it).ok());
+    let is_wrong_answer = |page: &String| {
+        page.lines()
+            .next()
+            .is_some_and(|title| title.starts_with("# ") && title.contains(" answers "))
+    };
+    let pages: Vec<String> = pages.filter(is_wrong_answer).collect();
     assert!(!pages.is_empty());
+
     for page in &pages {
         let parsed = Page::parse(page);
         let files: Vec<_> = ["instance.smt2", "assignment.smt2"]
@@ -159,12 +164,13 @@ fn the_commands_of_published_wrong_answers_show_them() {
         );
         let said = ended.stdout_text() + &ended.stderr_text();
         if page.contains("with a model that does not hold") {
-            has(&said, &[": false", "an invalid model was generated"]);
+            let own_check = "an invalid model was generated";
+            has(&said, &[": false"]);
+            assert!(said.contains(own_check) || !page.contains(own_check), "{said}");
         } else {
-            assert!(
-                said.starts_with("unsat\n") && said.contains(": true") && !said.contains(": false"),
-                "{said}"
-            );
+            assert!(said.starts_with("unsat\n") && !said.contains(": false"), "{said}");
+            // A finding that came from an incremental script has no assignment.
+            assert!(said.contains(": true") || !page.contains("assignment.smt2"), "{said}");
         }
     }
 }

@@ -1,3 +1,5 @@
-(declare-fun a () String)
-(assert (not (str.in_re a (re.++ (str.to_re (ite (str.in_re a (re.+ (str.to_re "a"))) "" "a")) (re.+ (str.to_re "a"))))))
+(declare-fun a () Int)
+(declare-fun b () Int)
+(declare-fun c () Int)
+(assert (not (> 1 (* (- a 1 0 c) a b))))
 (check-sat)

@@ -1,3 +1,4 @@
 (declare-fun a () Real)
-(assert (distinct (seq.unit (is_int a)) (seq.unit (is_int (+ a a)))))
+(declare-fun b () Real)
+(assert (forall ((c Real)) (> (- (* a c) b) c)))
 (check-sat)

@@ -1,5 +1,3 @@
-(declare-fun a () Real)
-(declare-fun b () Real)
-(push 1)
-(assert (distinct (* a (+ (* a a) b)) a))
+(declare-fun x0 () Real)
+(assert (forall ((q0 Real) (q1 Real)) (= x0 2.5 (- (/ q0 (- q1))))))
 (check-sat)

@@ -1,3 +1,3 @@
-(declare-fun a () (_ BitVec 19))
-(assert (= 1 (sbv_to_int a)))
+(declare-fun a () Real)
+(assert (forall ((b Real)) (is_int (* a b))))
 (check-sat)

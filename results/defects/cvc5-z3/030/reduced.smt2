@@ -1,4 +1,4 @@
-(declare-fun a () Real)
-(assert (> 0.0 (/ (/ a (/ 2.0 a)) (/ 0.0 0.0))))
-(assert (> (/ 1.0 a) a))
+(declare-fun a () (_ BitVec 16))
+(declare-fun b () Bool)
+(assert (or b (exists ((c (_ BitVec 16))) (forall ((d (_ BitVec 16))) (bvsmulo a (bvadd d c a))))))
 (check-sat)

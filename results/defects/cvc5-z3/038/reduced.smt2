@@ -1,3 +1,5 @@
-(declare-fun a () String)
-(assert (str.suffixof (str.++ "aa" a) (str.++ a "abab")))
+(set-logic QF_NIA)
+(declare-fun a () Int)
+(push 1)
+(assert (< 1 (abs (div (- a) a))))
 (check-sat)

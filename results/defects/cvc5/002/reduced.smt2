@@ -1,5 +1,4 @@
-(declare-fun a () Real)
-(declare-fun b () Bool)
-(assert (xor (not (is_int a)) b))
-(assert (is_int (+ a a)))
+(declare-fun a () Int)
+(declare-fun b () Int)
+(assert (< (mod (* 1 a a) 85899) (- 0 (- 0 b 0 b))))
 (check-sat)

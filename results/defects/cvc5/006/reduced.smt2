@@ -1,3 +1,4 @@
-(declare-fun a () (_ BitVec 1))
-(assert (forall ((b (_ BitVec 1))) (= (bvsrem a (bvxor #b1 (bvsub #b1 (bvcomp (bvsrem #b1 (bvudiv b a)) b)))) b)))
+(declare-fun a () Int)
+(declare-fun b () (_ BitVec 32))
+(assert (distinct (bvudiv b (ite (= 3.0 (to_real a)) #x00000001 b)) (bvudiv b (ite (= a 3) #x00000001 b))))
 (check-sat)

@@ -1,3 +1,2 @@
-(declare-fun a () (_ BitVec 1))
-(assert (forall ((b (_ BitVec 1))) (= (bvadd (bvsrem a (bvudiv b a)) #b1) b)))
+(assert (str.in_re "" ((_ re.loop 0 4) ((_ re.loop 0 4) ((_ re.loop 0 4) ((_ re.loop 0 4) (re.comp ((_ re.loop 0 4) ((_ re.loop 0 4) ((_ re.loop 0 4) ((_ re.loop 0 4) re.allchar)))))))))))
 (check-sat)

@@ -1,3 +1,5 @@
-(set-option :mbqi-enum true)
-(assert (not (and (distinct (str.to_re "a") re.allchar) (distinct (str.to_re "") ((_ re.^ 5) (re.comp re.allchar))))))
+(declare-fun a () Real)
+(assert (<= (/ 1.0 a 0.0) 0.0 0.0))
+(assert (not (< 8192.5 (/ 33554432.0 a a))))
+(assert (< a 0.0))
 (check-sat)

@@ -1,4 +1,6 @@
 (declare-fun a () Real)
-(push 1)
-(assert (= a (cos 1.0)))
+(declare-fun b () (_ BitVec 1))
+(assert (distinct b #b0))
+(assert (> (/ a a a) a))
+(maximize a)
 (check-sat)

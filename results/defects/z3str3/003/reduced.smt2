@@ -1,4 +1,4 @@
 (declare-fun a () String)
-(declare-fun b () String)
-(assert (str.contains b (str.++ "a" a)))
+(assert (str.in.re a (re.* (str.to.re "a"))))
+(assert (str.in.re a (re.* (str.to.re "2"))))
 (check-sat)

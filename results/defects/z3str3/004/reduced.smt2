@@ -1,4 +1,4 @@
 (declare-fun a () String)
 (declare-fun b () Int)
-(assert (= (str.++ "a" a) (int.to.str b)))
+(assert (= "a" (str.substr a b 3)))
 (check-sat)

@@ -1,3 +1,5 @@
 (declare-fun a () String)
-(assert (str.in.re "a(3C>bsIIVH" (re.loop (str.to.re a) 3)))
+(declare-fun b () Int)
+(assert (distinct "" a))
+(assert (= "|" (int.to.str b)))
 (check-sat)

@@ -1,5 +1,5 @@
-(declare-fun a () Int)
+(declare-fun a () String)
 (declare-fun b () String)
-(declare-fun c () Bool)
-(assert (< 0 (str.len (ite c (str.++ b (str.substr "0" a 1)) (str.++ "a" (str.substr "0" a 1))))))
+(declare-fun c () String)
+(assert (= (str.++ "a" c) a (str.replace "" b a)))
 (check-sat)

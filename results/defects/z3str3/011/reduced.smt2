@@ -1,3 +1,4 @@
 (declare-fun a () String)
-(assert (> (str.indexof a "a" 0) 0))
+(declare-fun b () String)
+(assert (str.contains b (str.++ "a" a)))
 (check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () Int)
-(declare-fun c () (_ BitVec 1))
-(assert (distinct (= ((_ int2bv 64) a) ((_ int2bv 64) b)) (= #b0 c)))
-(check-sat)

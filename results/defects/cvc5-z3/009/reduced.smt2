@@ -1,4 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () Int)
-(assert (forall ((c Int)) (> a (* b c))))
-(check-sat)

@@ -1,6 +1,0 @@
-(set-option :produce-proofs true)
-(declare-fun var0 () (_ BitVec 27))
-(declare-fun var2 () (_ BitVec 27))
-(declare-fun var1 () (_ BitVec 27))
-(assert (forall ((q0 (_ BitVec 13))) (bvsaddo (bvsrem (bvadd var1 var2 var2 (bvadd var0 var2)) var1) var0)))
-(check-sat)

@@ -1,6 +1,0 @@
-(set-logic QF_NIA)
-(declare-fun a () Int)
-(declare-fun b () Int)
-(push 1)
-(assert (>= 0 (mod (* a 26) (mod b a))))
-(check-sat)

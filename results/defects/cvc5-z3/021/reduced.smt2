@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () String)
+(assert (str.< a b))
+(assert (str.< b a))
+(check-sat)

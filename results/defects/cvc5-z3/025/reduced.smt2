@@ -1,6 +1,0 @@
-(declare-fun x0 () Int)
-(declare-fun x1 () Int)
-(assert (not (<= (mod (- 1073741824) x0) x1)))
-(assert (not (<= x0 (mod (- 1073741824) x0))))
-(assert (<= (- x0 x1) x1))
-(check-sat)

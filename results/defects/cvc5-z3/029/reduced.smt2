@@ -1,5 +1,0 @@
-(declare-fun a () Real)
-(declare-fun b () Real)
-(assert (not (is_int a)))
-(assert (= (not (distinct a b)) (is_int b)))
-(check-sat)

@@ -1,5 +1,0 @@
-(set-logic QF_NIA)
-(declare-fun a () Int)
-(push 1)
-(assert (= a (div 262143 a)))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a (Bool Bool) Bool)
-(declare-fun b () Bool)
-(assert (forall ((c Bool) (d Bool)) (a b (a c (a c d)))))
-(assert (not (forall ((c Bool) (d Bool)) (not (a d c)))))
-(check-sat)

@@ -1,3 +1,0 @@
-(declare-fun a () String)
-(assert (str.contains (str.++ a "0" a) (str.++ a "a")))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () (Seq Int))
-(declare-fun b () (Seq Int))
-(assert (seq.contains (seq.++ a (seq.unit 1)) (seq.++ a b)))
-(assert (not (seq.contains (seq.++ a a) (seq.++ a b))))
-(check-sat)

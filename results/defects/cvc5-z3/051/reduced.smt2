@@ -1,5 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () Int)
-(push 1)
-(assert (= (* (* a b) a) 511))
-(check-sat)

@@ -1,8 +1,0 @@
-(set-option :produce-proofs true)
-(set-logic QF_NRA)
-(declare-fun a () Real)
-(declare-fun b () Real)
-(assert (= a (/ (+ (/ b a) (* b b)) a)))
-(check-sat)
-(assert (distinct 0.0 (/ a a a)))
-(check-sat)

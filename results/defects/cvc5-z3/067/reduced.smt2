@@ -1,5 +1,0 @@
-(declare-fun a () Real)
-(assert (> (* a a a) (+ a a)))
-(check-sat)
-(assert (> a 0.0))
-(check-sat)

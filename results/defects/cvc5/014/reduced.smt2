@@ -1,0 +1,6 @@
+(declare-fun a () Real)
+(declare-fun b () Real)
+(assert (distinct 0.0 (* a a)))
+(check-sat)
+(assert (>= (* (* b a) a) 0.5))
+(check-sat)

@@ -1,0 +1,8 @@
+(set-option :mbqi-enum true)
+(declare-fun a (Int) Bool)
+(declare-fun b () (Array (_ BitVec 5) Int))
+(declare-fun c () Int)
+(declare-fun d () (_ BitVec 5))
+(assert (forall ((e Int)) (=> (< 26 e) (a e))))
+(assert (< 0 (select b d) c))
+(check-sat)

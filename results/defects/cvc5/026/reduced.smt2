@@ -1,5 +1,0 @@
-(set-option :produce-proofs true)
-(declare-fun a () (_ BitVec 30))
-(assert (forall ((b (_ BitVec 8)) (c (_ BitVec 8))) (distinct (bvxor b c) #x01)))
-(assert (bvult a (bvmul a a)))
-(check-sat)

@@ -1,8 +1,0 @@
-(declare-fun f0 (Int) Int)
-(declare-fun f1 (Int) Int)
-(declare-fun x0 () Int)
-(declare-fun x1 () Int)
-(assert (forall ((q0 Int)) (! (= (- (f0 q0) x0) (f0 q0)) :pattern ((f0 q0)))))
-(assert (< (- 6) x1 (f0 x0)))
-(assert (forall ((q0 Int)) (! (forall ((q2 Int)) (! (= (f1 q0) x0 q0) :pattern ((f0 q2)))) :pattern ((f1 q0)))))
-(check-sat)

@@ -1,0 +1,5 @@
+(declare-datatypes ((D 0)) (((c0) (c1 (s10 (Seq Bool)) (s11 (Seq Bool)) (s12 D)) (c2 (s20 (Seq Bool)) (s21 D) (s22 D)))))
+(declare-fun x4 () String)
+(push 1)
+(assert (exists ((q0 Int)) (str.< (str.at x4 q0) (str.at (str.++ x4 x4) q0))))
+(check-sat)

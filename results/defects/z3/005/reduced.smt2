@@ -1,0 +1,5 @@
+(declare-fun a () (_ BitVec 31))
+(declare-fun b () Int)
+(assert (= (* b b) b))
+(assert (= b (bv2nat a)))
+(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () String)
-(declare-fun b () (_ BitVec 32))
-(assert (distinct #x00000001 (bvsmod b b)))
-(assert (str.is_digit a))
-(check-sat)

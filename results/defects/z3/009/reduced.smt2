@@ -1,6 +1,0 @@
-(declare-fun a () (Array Int Int))
-(declare-fun b () Int)
-(assert (= (store a 0 b) a))
-(assert (distinct 0 (* b b)))
-(maximize b)
-(check-sat)

@@ -1,6 +1,0 @@
-(set-option :smt.arith.solver 2)
-(declare-fun a () String)
-(declare-fun b () Int)
-(assert (not (exists ((c Int)) (< (div b c) c))))
-(assert (str.< a "a"))
-(check-sat)

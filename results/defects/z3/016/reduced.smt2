@@ -1,6 +1,0 @@
-(set-option :sat.euf true)
-(declare-fun a () RoundingMode)
-(declare-fun b () (_ BitVec 13))
-(declare-fun c () (_ FloatingPoint 8 24))
-(assert (bvsgt (ite (bvsgt b ((_ fp.to_ubv 13) a (fp.abs c))) b b) #b0000000000001))
-(check-sat-using (then (or-else nla2bv skip) smt))

@@ -1,6 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () Real)
-(push 1)
-(assert (forall ((c Real)) (distinct (to_real a) (- c))))
-(assert (> (abs b) b))
-(check-sat)

@@ -1,5 +1,0 @@
-(declare-fun a () (Array Int Int))
-(declare-fun b () (Array Int Int))
-(assert (= a (store a 0 0)))
-(assert (forall ((c Int)) (not (distinct (store b c c) (store b c 2)))))
-(check-sat)

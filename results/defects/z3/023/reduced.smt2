@@ -1,5 +1,0 @@
-(declare-fun a () Int)
-(declare-fun b () Int)
-(assert (not (forall ((c Int)) (= a c))))
-(assert (= a (^ 2 b)))
-(check-sat)

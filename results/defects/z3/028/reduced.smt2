@@ -1,8 +1,0 @@
-(declare-fun a () Real)
-(declare-fun b () Real)
-(declare-fun c () Int)
-(assert (< 0 c))
-(assert (= (* a b) (- b a)))
-(define-fun var0 () Real a)
-(minimize var0)
-(check-sat)

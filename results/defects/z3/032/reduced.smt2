@@ -1,0 +1,7 @@
+(set-option :sat.smt true)
+(set-logic ALL)
+(declare-fun x0 () Int)
+(declare-fun x1 () Int)
+(assert (<= 4294967296 x0))
+(assert (not (=> (<= 4294967296 x0) (forall ((q0 Int)) (distinct 2 (* (div q0 4294967296) x1) (* x0 x1))))))
+(check-sat-using (then (or-else solver-subsumption skip) smt))

@@ -1,7 +1,0 @@
-(declare-fun x0 () Int)
-(declare-fun var0 () Real)
-(declare-fun var1 () Real)
-(declare-fun x2 () Real)
-(assert (> (* x0 3) x0))
-(assert (< (* (* (* var0 x2) (* var0 (* (* (+ var1 (+ var1 var1) (- 2.0)) (/ (* x2 x2) (* (+ var1 (ite (> (* x0 3) x0) (- 2.0) (* (+ var1 (+ var1 var1) (- 2.0)) (/ (* x2 x2) (* (+ var1 (+ var1 var1) (- 2.0)) x2)))) (- 2.0)) x2))) (+ var1 var0 (- 2.0))) (+ var0 (* (* (+ var1 (+ var1 var1) (- 2.0)) (/ (* x2 x2) (* (+ var1 (ite (> (* x0 3) x0) (- 2.0) (* (+ var1 (+ var1 var1) (- 2.0)) (/ (* x2 x2) (* (+ var1 (+ var1 var1) (- 2.0)) x2)))) (- 2.0)) x2))) (+ var1 var0 (- 2.0))) (* (* (+ var1 (+ var1 var1) (- 2.0)) (/ (* x2 x2) (* (+ var1 (ite (> (* x0 3) x0) (- 2.0) (* (+ var1 (+ var1 var1) (- 2.0)) (/ (* x2 x2) (* (+ var1 (+ var1 var1) (- 2.0)) x2)))) (- 2.0)) x2))) (+ var1 var0 (- 2.0)))) (+ var1 var1) (* (* (+ var1 (+ var1 var1) (- 2.0)) (/ (* x2 x2) (* (+ var1 (ite (> (* x0 3) x0) (- 2.0) (* (+ var1 (+ var1 var1) (- 2.0)) (/ (* x2 x2) (* (+ var1 (+ var1 var1) (- 2.0)) x2)))) (- 2.0)) x2))) (+ var1 var0 (- 2.0))))) (* x2 x2)) (+ var1 var1)))
-(check-sat)

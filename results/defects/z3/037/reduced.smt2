@@ -1,6 +1,0 @@
-(declare-fun a () Real)
-(declare-fun b () Int)
-(assert (not (<= (/ a a a) 1.0)))
-(assert (> 0 b))
-(maximize a)
-(check-sat)

@@ -1,0 +1,5 @@
+(declare-fun a () String)
+(declare-fun b () Int)
+(assert (not (distinct (str.indexof "0aa" a b) (str.indexof "0a0" "a" b))))
+(assert (= (str.indexof "0a0" "a" b) (str.indexof a a b)))
+(check-sat)

@@ -1,0 +1,8 @@
+(declare-fun a () Bool)
+(declare-fun b () Bool)
+(declare-fun c () String)
+(declare-fun d () String)
+(declare-fun e () Bool)
+(declare-fun f () Bool)
+(assert (= false (xor (= (= e a false) (= (= (=> (xor b e) a false) (xor b e)) (xor (= (= e a false) (str.prefixof (str.++ c d d) (str.++ d d c)) false) (= f (xor (=> b a) a) false)) false)) a)))
+(check-sat)
