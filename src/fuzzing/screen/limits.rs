@@ -14,8 +14,8 @@ use msf_solvers::evaluate::EvaluateError;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 
-/// The last limit is the run's divided by this. `results/speed/README.md` says how well that
-/// predicts the whole limit.
+/// The last limit is the run's divided by this. Many candidates are answered within the whole
+/// limit after all, but a longer run would slow every search.
 const LAST_SHARE: u32 = 8;
 /// The shortest last limit, unless the run's is shorter.
 const SHORTEST_LAST: Duration = Duration::from_millis(125);

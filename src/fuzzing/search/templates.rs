@@ -1,6 +1,9 @@
 //! NSGA-II on templates. The objectives are the paper's three, in a form that has a slope: how much
 //! faster the target's time grows than the reference's, how new the function is in which it grows,
 //! and how small the template is.
+//!
+//! A family that shows nothing new is dropped. Keeping a parent for each slow function yields many
+//! more slow templates, but fewer causes.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,2 +1,0 @@
-(assert (str.< "0" "a"))
-(check-sat)
