@@ -46,8 +46,8 @@ esac
 
 search() {
     # The releases in between tell changes apart, and the other solvers verify answers.
-    python3 scripts/measurements/releases.py z3@4.15.4 cvc5@1.3.2 |
-        xargs "$program" setup z3str3 z3seq cvc4 cvc4@1.8 >/dev/null
+    "$program" setup z3str3 z3seq cvc4 cvc4@1.8 cvc5@1.3.{2..4} cvc5@1.4.{0..2} cvc5@1.5.0 \
+        z3@4.{15.4,15.8,16.0} z3@5.{0.0,1.0} z3@5.3.{0..3} z3@5.4.{0..2} z3@5.5.0 >/dev/null
 
     if [ -d "$run" ]; then
         "$program" fuzz --resume "$run" --jobs 1
