@@ -11,12 +11,10 @@ use super::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::each_query::AnswerCheck;
-use crate::defects::oracle::model::asking_for_model;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::defects::oracle::worth::ModelVerdict;
 use crate::defects::reduce::property::{Judgement, Prescreen, Property, Rigour};
-use msf_smt::semantics::model;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::answer::crash::is_same_crash;
@@ -248,13 +246,6 @@ impl Found {
         if let Some(assignment) = &self.case.assignment {
             return Witness::of(script, assignment);
         }
-        // Assumptions are no assertions, so a model of the latter proves nothing.
-        asking_for_model(script)?;
-        self.testimonies.iter().find_map(|testimony| {
-            let dialect =
-                provers.iter().find(|prover| prover.name() == testimony.solver)?.dialect();
-            let given = model::read(&testimony.model, "model", script, dialect).ok()?;
-            Witness::of(script, &given)
-        })
+        Witness::among(&self.testimonies, script, provers)
     }
 }

@@ -71,6 +71,8 @@ impl<'a> Shown<'a> {
             let is_same =
                 |it: &Finding| found.finding.is_like(it) && !crashed_once(it, &testimonies);
             if let Some(finding) = findings.into_iter().find(is_same) {
+                // An incremental script has no witness to carry over, but its reduced form may.
+                let witness = witness.or_else(|| Witness::among(&testimonies, script, &provers));
                 let script = script.clone();
                 return Ok(Some(Shown {
                     found,

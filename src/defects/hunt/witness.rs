@@ -5,10 +5,13 @@
 //! what is known, tried in a fixed order up to a bound: a candidate for which none is found is not
 //! accepted, however satisfiable it may be.
 
+use crate::defects::oracle::model::asking_for_model;
+use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::{ModelVerdict, worth};
 use msf_smt::semantics::evaluate::Limits;
 use msf_smt::semantics::interpretation::{Function, Interpretation};
-use msf_smt::semantics::model::write;
+use msf_smt::semantics::model;
 use msf_smt::semantics::value::Value;
 use msf_smt::smtlib::script::{Declaration, Script};
 use msf_smt::smtlib::sort::Sort;
@@ -43,6 +46,22 @@ impl Witness {
         let satisfies =
             worth(script, &interpretation, Limits::default()) == ModelVerdict::Satisfies;
         satisfies.then_some(Witness { interpretation, declarations })
+    }
+
+    /// The first model that a solver has given for `script`, and that holds.
+    pub(crate) fn among(
+        testimonies: &[Testimony],
+        script: &Script,
+        provers: &[&dyn Prover],
+    ) -> Option<Witness> {
+        // Assumptions are no assertions, so a model of the latter proves nothing.
+        asking_for_model(script)?;
+
+        testimonies.iter().find_map(|testimony| {
+            let prover = provers.iter().find(|prover| prover.name() == testimony.solver)?;
+            let given = model::read(&testimony.model, "model", script, prover.dialect()).ok()?;
+            Witness::of(script, &given)
+        })
     }
 
     /// A witness for a smaller form of the script, if one is found.
@@ -97,7 +116,7 @@ impl Witness {
 
     /// The assignment as a model is printed.
     pub(crate) fn model(&self) -> String {
-        write(&self.interpretation, &self.declarations)
+        model::write(&self.interpretation, &self.declarations)
     }
 }
 
