@@ -108,7 +108,7 @@ impl Component {
 
 /// The class or namespace of a function, or else its name. The arguments of a template may name
 /// other classes.
-fn class_of(function: &str) -> &str {
+pub(crate) fn class_of(function: &str) -> &str {
     let mut depth = 0;
     for (place, character) in function.char_indices().rev() {
         match character {

@@ -28,7 +28,7 @@ pub(crate) mod rank;
 pub(crate) use advice::{Advice, Query};
 pub(crate) use callgrind::{VALGRIND, count_calls, read_callgrind};
 pub(crate) use changes::{Change, Changes};
-pub(crate) use component::Component;
+pub(crate) use component::{Component, class_of};
 pub(crate) use contrast::Contrast;
 pub(crate) use hot::{Hot, RunTotals, hot};
 pub(crate) use kept_cause::{KeptCause, LONGEST_SAMPLE};

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::explain::Component;
+use crate::defects::explain::{Component, class_of};
 use crate::defects::oracle::verification::Trust;
 use msf_solvers::solver::profile::Version;
 use msf_solvers::solver::settings::{OptionChange, OptionChangeKind};
@@ -83,7 +83,7 @@ impl Diagnosis {
     /// stuck in this function of another class.
     pub(super) fn is_refuted_by(&self, function: &str) -> bool {
         let Some(Component::Other(class)) = &self.component else { return false };
-        let is_of_class = |function: &str| function.starts_with(&format!("{class}::"));
+        let is_of_class = |function: &str| class_of(function) == class;
 
         self.place.as_deref().is_some_and(is_of_class) && !is_of_class(function)
     }

@@ -10,12 +10,12 @@ use super::examine::Work;
 use super::masking::declarations;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::caveats::Caveat;
-use msf_smt::operator::declarations::used_symbols;
+use msf_smt::operator::declarations::{declare, declared_names, used_symbols};
 use msf_smt::operator::normal::{Opening, opened};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::printer::print_term;
-use msf_smt::smtlib::script::{Command, Declaration, Script};
+use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::signature::table;
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::smtlib::term::{Head, TermId, Terms};
@@ -53,7 +53,7 @@ pub(super) fn simplify(
 /// variables as constants, so each name must be free, and stand for one sort.
 pub(super) fn choose_askable(script: &Script, terms: impl Iterator<Item = TermId>) -> Vec<TermId> {
     let mut taken = used_symbols(script);
-    taken.extend(script.declarations().map(|it| it.name));
+    taken.extend(declared_names(script));
     let is_free = |name: Symbol| !taken.contains(&name) && table().named(name.as_str()).is_empty();
 
     let mut sorts = FxHashMap::default();
@@ -69,11 +69,11 @@ pub(super) fn choose_askable(script: &Script, terms: impl Iterator<Item = TermId
 /// The script's declarations, and a constant for each variable that is bound outside these terms.
 fn declare_for(script: &Script, terms: &[TermId]) -> Script {
     let variables: BTreeSet<_> = terms.iter().flat_map(|&term| script.terms.free(term)).collect();
-    let declare =
-        |(name, sort)| Command::Declare(Declaration { name, parameters: Vec::new(), sort });
 
     let mut declared = declarations(script);
-    declared.commands.extend(variables.into_iter().map(declare));
+    for (name, sort) in variables {
+        declare(&mut declared, name, sort);
+    }
     declared
 }
 

@@ -283,7 +283,7 @@ pub fn taken_names(script: &Script) -> FxHashSet<Symbol> {
 }
 
 /// The names that a script declares or defines, but for those in commands that are kept as text.
-pub(super) fn declared_names(script: &Script) -> impl Iterator<Item = Symbol> {
+pub fn declared_names(script: &Script) -> impl Iterator<Item = Symbol> {
     script.commands.iter().flat_map(Command::names)
 }
 

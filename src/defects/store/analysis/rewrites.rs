@@ -107,16 +107,17 @@ impl Analysis<'_> {
             differences = self.find_differences_in(unfolded, unfolded.assertions())?;
         }
 
+        let script = unfolded.as_ref().unwrap_or(script);
         let mut rewrites = Vec::new();
         for (operator, terms) in differences.into_iter().filter(|(operator, _)| is_wanted(operator))
         {
             for Difference { term, of_reference, .. } in terms {
-                let mut script = unfolded.as_ref().unwrap_or(script).clone();
                 // A probe puts the term where no variable is bound.
                 if !script.terms.is_closed(term) {
                     continue;
                 }
 
+                let mut script = script.clone();
                 let result = read_result(
                     &mut script,
                     term,
