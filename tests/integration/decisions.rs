@@ -76,7 +76,7 @@ fn a_marked_crash_fails_no_night_and_a_new_one_does_until_it_is_fixed() {
 #[test]
 fn a_decision_follows_a_slow_cause_into_another_triage_and_a_comparison() {
     let folder = Folder::new(SLOW, &["z3@5.4.2", "z3@5.5.0"]);
-    let limit = option(limit_for("z3@5.4.2", SLOW, Duration::from_secs(1)));
+    let limit = option(limit_for("z3@5.4.2", SLOW, Duration::from_millis(300)));
     let pair = format!("a.smt2 --target z3@5.5.0 --reference z3@5.4.2 --limit {limit}");
     let triage = format!("triage {pair} --confirm-limit {limit} --no-explain --fail-on-defect");
 

@@ -1,8 +1,11 @@
 //! No subcommand drops a crash, wrong answer or error, and each gets the same steps.
 
+use std::time::Duration;
+
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
 use crate::support::shell_solver::write_executable;
+use crate::support::timing::{option, with_enough_time};
 
 /// All queries are `sat`, but Z3 4.8.10 says `unsat` from the second on.
 const WRONG_LATER: &str = "(declare-const up Int)(declare-const down Int)
@@ -44,13 +47,28 @@ fn a_search_of_templates_reports_a_wrong_answer_on_large_scripts() {
     );
     write_executable(&folder.path("z3"), &swapping);
 
-    folder.ends(
-        1,
-        "fuzz --target ./z3 --reference z3@5.5.0 --generator growth --generations 1 --no-confirm \
-         --jobs 1 --fail-on-defect --out run",
-    );
-    has(&folder.read("run/suspects.csv"), &["contradiction"]);
-    has(&folder.read("run/hunt/hunt.json"), &["refutation-unsoundness"]);
+    // Without a budget, reductions that cannot get below that size would take their whole minute.
+    let run = with_enough_time(Duration::from_secs(15), |budget| {
+        let run = format!("run-{}", option(budget));
+        let fuzz =
+            "fuzz --target ./z3 --reference z3@5.5.0 --generator growth --no-confirm --jobs 1";
+        let line = format!("{fuzz} --budget {} --fail-on-defect --out {run}", option(budget));
+        let ended = folder.command(&line).output().expect("the program starts");
+        (ended.status.code() == Some(1)).then_some(run)
+    });
+    has(&folder.read(&format!("{run}/suspects.csv")), &["contradiction"]);
+    has(&folder.read(&format!("{run}/hunt/hunt.json")), &["refutation-unsoundness"]);
+}
+
+#[test]
+fn a_wrong_unsat_of_an_incremental_script_gets_an_assignment() {
+    let script = "(declare-const n Int)(push 1)(assert (= (str.++ \"\" (str.from_int n) \"a\") \"a\"))\
+                  (check-sat)(check-sat)";
+    let folder = Folder::new(script, &["cvc4", "z3seq"]);
+
+    folder.run("hunt --seeds a.smt2 --strategy none --solver cvc4 --solver z3seq --out out");
+    has(&folder.read("out/findings/001/finding.md"), &["This assignment satisfies it"]);
+    folder.run("eval out/findings/001/reduced.smt2 --model out/findings/001/assignment.smt2");
 }
 
 #[test]

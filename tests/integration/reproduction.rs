@@ -169,8 +169,7 @@ fn the_commands_of_published_wrong_answers_show_them() {
             assert!(said.contains(own_check) || !page.contains(own_check), "{said}");
         } else {
             assert!(said.starts_with("unsat\n") && !said.contains(": false"), "{said}");
-            // A finding that came from an incremental script has no assignment.
-            assert!(said.contains(": true") || !page.contains("assignment.smt2"), "{said}");
+            has(&said, &[": true"]);
         }
     }
 }
