@@ -67,7 +67,7 @@ fn a_killed_triage_goes_on_and_arms_are_compared_by_distinct_defects() {
     let said = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "{said}");
     let printed = String::from_utf8_lossy(&output.stdout);
-    assert!(printed.starts_with("### Distinct against Archive of elites, learning"), "{printed}");
+    assert!(printed.starts_with("### Defects against Archive of elites, learning"), "{printed}");
 
     let tables = folder.join("runs/distinct-smoke/tables");
     for arm in ["random", "diverse-learn"] {

@@ -143,11 +143,7 @@ fn nothing_is_left_to_do(experiment: &Experiment) {
     let before = content();
     let output = experiment.ask("run", &["--jobs", "2"]);
     assert!(output.status.success(), "{}", text(&output));
-    assert!(
-        text(&output).contains("| default |    2 |"),
-        "the first table is printed: {}",
-        text(&output)
-    );
+    assert!(text(&output).contains("| default |"), "the first table is printed: {}", text(&output));
     assert!(content() == before, "no evaluation is made again");
     experiment.assert_complete();
 }

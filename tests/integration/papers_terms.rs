@@ -121,7 +121,8 @@ fn a_census_gives_each_script_its_causes_and_examines_no_copy() {
     folder.write("without.toml", &spec);
     folder.write("typo.toml", format!("{spec}[census]\nbefore = 'z3str'\n"));
     folder.write("with.toml", spec + "[census]\nbefore = 'z3str3@4.8.9'\n");
-    assert!(!folder.run("experiment run without.toml --out e").contains("Causes"));
+    folder.run("experiment run without.toml --out e");
+    assert!(!folder.read("e/tables/tables.md").contains("Causes"));
     assert!(
         !folder
             .command("experiment run typo.toml --out e")
@@ -130,8 +131,9 @@ fn a_census_gives_each_script_its_causes_and_examines_no_copy() {
             .status
             .success()
     );
+    folder.run("experiment run with.toml --out e");
     has(
-        &folder.run("experiment run with.toml --out e"),
+        &folder.read("e/tables/tables.md"),
         &["Causes kept | Causes found | Timeouts of z3str3@4.8.9"],
     );
     has(
