@@ -29,6 +29,10 @@ fn a_stored_run_gives_the_same_tables_and_can_be_reported_continued_and_triaged(
         "scripts/measurements/portable-environment.sed",
         include_str!("../../scripts/measurements/portable-environment.sed"),
     );
+    folder.write(
+        "scripts/measurements/drop-links.sed",
+        include_str!("../../scripts/measurements/drop-links.sed"),
+    );
     let arm_plots = include_str!("../../scripts/measurements/arm-plots.sh");
     write_executable(&folder.path("scripts/measurements/arm-plots.sh"), arm_plots);
     folder.write("tiny.toml", TINY);
