@@ -62,8 +62,8 @@ fn a_search_of_templates_reports_a_wrong_answer_on_large_scripts() {
 
 #[test]
 fn a_wrong_unsat_of_an_incremental_script_gets_an_assignment() {
-    let script = "(declare-const n Int)(push 1)(assert (= (str.++ \"\" (str.from_int n) \"a\") \"a\"))\
-                  (check-sat)(check-sat)";
+    let script = r#"(declare-const n Int)(push 1)
+        (assert (= (str.++ "" (str.from_int n) "a") "a"))(check-sat)(check-sat)"#;
     let folder = Folder::new(script, &["cvc4", "z3seq"]);
 
     folder.run("hunt --seeds a.smt2 --strategy none --solver cvc4 --solver z3seq --out out");
