@@ -96,7 +96,7 @@ fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
 fn an_instrumented_target_adds_the_lines_of_the_run_and_ranks_no_script() {
     let folder = Folder::new("", &["z3str3", "cvc4"]);
     let _instrumented = built("z3str3-gcov");
-    let solvers = "--target z3str3 --reference cvc4 --instrumented z3str3-gcov";
+    let solvers = "--target z3str3 --reference cvc4 --instrumented z3str3-gcov --limit 200ms";
     folder.run(&format!("fuzz --pop 8 {solvers} {ONLY_SEARCH} --generations 1 --out run"));
     folder.run("fuzz --resume run --generations 3");
 

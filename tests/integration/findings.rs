@@ -1,11 +1,8 @@
 //! No subcommand drops a crash, wrong answer or error, and each gets the same steps.
 
-use std::time::Duration;
-
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
 use crate::support::shell_solver::write_executable;
-use crate::support::timing::{option, with_enough_time};
 
 /// All queries are `sat`, but Z3 4.8.10 says `unsat` from the second on.
 const WRONG_LATER: &str = "(declare-const up Int)(declare-const down Int)
@@ -41,23 +38,19 @@ fn a_search_of_templates_reports_a_wrong_answer_on_large_scripts() {
     let z3 = solver("z3@5.5.0").executable;
     let swapping = format!(
         "#!/bin/sh\nfor last; do :; done\n\
-         [ -f \"$last\" ] && [ $(wc -c <\"$last\") -gt 5000 ] || exec '{0}' \"$@\"\n\
+         [ -f \"$last\" ] && [ $(wc -c <\"$last\") -gt 600 ] || exec '{0}' \"$@\"\n\
          '{0}' \"$@\" | sed 's/^sat$/unsat/'\n",
         z3.display()
     );
     write_executable(&folder.path("z3"), &swapping);
 
-    // Without a budget, reductions that cannot get below that size would take their whole minute.
-    let run = with_enough_time(Duration::from_secs(15), |budget| {
-        let run = format!("run-{}", option(budget));
-        let fuzz =
-            "fuzz --target ./z3 --reference z3@5.5.0 --generator growth --no-confirm --jobs 1";
-        let line = format!("{fuzz} --budget {} --fail-on-defect --out {run}", option(budget));
-        let ended = folder.command(&line).output().expect("the program starts");
-        (ended.status.code() == Some(1)).then_some(run)
-    });
-    has(&folder.read(&format!("{run}/suspects.csv")), &["contradiction"]);
-    has(&folder.read(&format!("{run}/hunt/hunt.json")), &["refutation-unsoundness"]);
+    folder.ends(
+        1,
+        "fuzz --target ./z3 --reference z3@5.5.0 --generator growth --evaluations 3 --no-confirm \
+         --jobs 1 --fail-on-defect --out run",
+    );
+    has(&folder.read("run/suspects.csv"), &["contradiction"]);
+    has(&folder.read("run/hunt/hunt.json"), &["refutation-unsoundness"]);
 }
 
 #[test]

@@ -213,7 +213,8 @@ fn a_killed_search_of_templates_keeps_its_clock_and_shows_its_progress() {
 fn other_versions_run_the_last_size() {
     let folder = Folder::new(&conjunctions(24), &["cvc5@1.4.2", "cvc5@1.4.0", "cvc4"]);
 
-    let list = folder.json(&format!("triage a.smt2 {PAIR} --also cvc5@1.4.0 --out out"));
+    let limits = "--limit 1s --confirm-limit 1s";
+    let list = folder.json(&format!("triage a.smt2 {PAIR} {limits} --also cvc5@1.4.0 --out out"));
     let defect = &list["defects"][0];
     assert_eq!(defect["kind"], "growth", "{list:#}");
     assert_eq!(defect["versions"]["solvers"][0], "cvc5@1.4.0", "{defect:#}");

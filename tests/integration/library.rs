@@ -41,7 +41,7 @@ fn a_reduction_keeps_a_closures_property_and_returns_its_error() {
 #[test]
 fn a_triage_returns_each_cause_with_its_script_and_report() {
     let folder = Folder::new(SLOW, &["z3@5.4.2", "cvc5@1.4.2"]);
-    let limit = limit_for("z3@5.4.2", SLOW, Duration::from_secs(2));
+    let limit = limit_for("z3@5.4.2", SLOW, Duration::from_millis(500));
     let triager = Triager::new("cvc5@1.4.2", "z3@5.4.2").limit(limit).solver_budget(60 * limit);
     let defects = triager.run([folder.path("a.smt2")], folder.path("out")).expect("a triage");
     assert_eq!(defects.iter().map(|it| it.number).collect::<Vec<_>>(), [1]);

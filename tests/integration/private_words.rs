@@ -174,13 +174,13 @@ fn a_growth_defect_has_no_marked_word_for_others() {
 
     folder.run(
         "triage zqx/zqx-grown.smt2 --target cvc5@1.4.2 --reference cvc4 --no-explain \
-         --out zqx/grown",
+         --limit 1s --confirm-limit 1s --out zqx/grown",
     );
     has(&assert_no_mark(&folder, "zqx/grown", false), &["grow.py", "issue.md"]);
     has(&folder.read("zqx/grown/issue.md"), &["```python", "were replaced"]);
     has(&folder.read("zqx/grown/clusters/001/private-names.tsv"), &["\tzqx\n"]);
 
-    folder.run("explain zqx/zqx-grown.smt2 --target cvc5@1.4.2 --limit 1s --out zqx/explained");
+    folder.run("explain zqx/zqx-grown.smt2 --target cvc5@1.4.2 --limit 500ms --out zqx/explained");
     has(&assert_no_mark(&folder, "zqx/explained", false), &["grow.py", "growth.svg"]);
     has(&folder.read("zqx/explained/private-grow.py"), &[MARK]);
 }
