@@ -36,9 +36,11 @@ fn a_crash_that_needs_size_fails_a_triage_and_is_shown_small() {
 fn a_search_of_templates_reports_a_wrong_answer_on_large_scripts() {
     let folder = Folder::new("", &["z3@5.5.0"]);
     let z3 = solver("z3@5.5.0").executable;
+    // Each operator that it gets wrong would cost a further reduction.
     let swapping = format!(
         "#!/bin/sh\nfor last; do :; done\n\
-         [ -f \"$last\" ] && [ $(wc -c <\"$last\") -gt 600 ] || exec '{0}' \"$@\"\n\
+         [ -f \"$last\" ] && [ $(wc -c <\"$last\") -gt 600 ] && grep -qF '(div ' \"$last\" \
+         || exec '{0}' \"$@\"\n\
          '{0}' \"$@\" | sed 's/^sat$/unsat/'\n",
         z3.display()
     );
@@ -46,7 +48,7 @@ fn a_search_of_templates_reports_a_wrong_answer_on_large_scripts() {
 
     folder.ends(
         1,
-        "fuzz --target ./z3 --reference z3@5.5.0 --generator growth --evaluations 3 --no-confirm \
+        "fuzz --target ./z3 --reference z3@5.5.0 --generator growth --generations 0 --no-confirm \
          --jobs 1 --fail-on-defect --out run",
     );
     has(&folder.read("run/suspects.csv"), &["contradiction"]);
