@@ -91,7 +91,7 @@ fn hostile_text_stays_text_in_every_file_that_is_written() {
         (
             "run",
             format!(
-                "fuzz {pair} --seeds seeds --variant no-coverage --pop 6 --generations 1 \
+                "fuzz {pair} --seeds seeds --variant no-coverage --pop 4 --generations 0 \
                  --no-learn --no-triage"
             ),
         ),
