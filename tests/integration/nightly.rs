@@ -6,6 +6,7 @@ use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
 use crate::support::regressions::{ALSO_SLOW, GIVES_UP_ON_SEQUENCES, SLOW};
 use crate::support::shell_solver::write_executable;
+use crate::support::stored::read_json;
 use crate::support::timing::{limit_for, option};
 
 /// Writes `z3`, a release of Z3 that first does `disturbance` on scripts with `word`.
@@ -68,6 +69,10 @@ fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
 
     let said = folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --out nights/3"));
     assert!(!said.contains("left unconfirmed"), "{said}");
+
+    let report = read_json(&folder.path("nights/2/defects/001/report.json"));
+    let cause = report["cause"]["summary"].as_str().expect("a cause");
+    has(&folder.read("nights/3/summary.md"), &["still fails", cause]);
 
     assert!(!folder.run("export nights/2 --format z3 --out tried").contains("not tried"));
     std::fs::remove_file(folder.path("build/z3")).expect("the build is there");

@@ -233,9 +233,16 @@ impl Earlier {
         self.defects = recheck(&before, store, session, interrupt)?;
         self.recheck_findings(&before, session, interrupt)?;
 
+        // A defect keeps the cause of its report, although its other scripts have other operators.
         for (name, defect) in &mut self.defects {
-            let in_folder = || Some(Identity::read(self.folders.get(name)?)?.0);
-            defect.identity = in_folder().or_else(|| before.get(name)?.identity.clone());
+            let reported = self.folders.get(name).and_then(|it| Identity::read(it));
+            let remembered =
+                before.get(name).and_then(|it| Some((it.identity.clone()?, it.cause.clone())));
+
+            if let Some((identity, cause)) = reported.or(remembered) {
+                defect.identity = Some(identity);
+                defect.cause = cause;
+            }
         }
 
         let is_newly_fixed = |name: &String| {
