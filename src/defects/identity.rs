@@ -26,7 +26,7 @@ use msf_support::storage::{names, read_json};
 /// What a solver prints for any stack overflow, null pointer or uncaught exception.
 const VAGUE_MESSAGES: [&str; 3] = ["segfault", "Segmentation fault", "terminate"];
 /// The kinds that are no finding's.
-const SLOW: &str = "slow";
+pub(crate) const SLOW: &str = "slow";
 const GROWING: &str = "growing";
 
 /// It has none of a user's words.
@@ -141,7 +141,7 @@ impl Identity {
         }
 
         let cause = read(REPORT_JSON).and_then(|it| it.cause);
-        let title = cause.as_ref().map_or_else(|| "slow".to_owned(), CauseReport::headline);
+        let title = cause.as_ref().map_or_else(|| SLOW.to_owned(), CauseReport::headline);
         Some((Identity::of_defect_in(cause.as_ref(), folder)?, without_paths(&title, &[])))
     }
 

@@ -15,7 +15,7 @@ use crate::defects::guard::test::Outcome as Tested;
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::hunt::unchecked::read_outcome;
-use crate::defects::identity::Identity;
+use crate::defects::identity::{Identity, SLOW};
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::{self, Scope};
 use crate::defects::store::{Entry, Session, Store};
@@ -239,8 +239,10 @@ impl Earlier {
             let remembered =
                 before.get(name).and_then(|it| Some((it.identity.clone()?, it.cause.clone())));
 
-            if let Some((identity, cause)) = reported.or(remembered) {
-                defect.identity = Some(identity);
+            let Some((identity, cause)) = reported.or(remembered) else { continue };
+            defect.identity = Some(identity);
+            // Formats 1 and 2 have no report that says more.
+            if cause != SLOW {
                 defect.cause = cause;
             }
         }
