@@ -17,7 +17,7 @@ maturin=$(scripts/tool.sh maturin)
 wheel=$(basename "$scratch"/*.whl)
 
 # maturin does not see the preloaded libraries, which the program holds as data (crates/solvers/build.rs).
-needed=$(objdump -T "$target"/release/build/msf-solvers-*/out/*.so | grep -oP 'GLIBC_2\.\K\d+' | sort -n | tail -n 1)
+needed=$(objdump -T "$target"/release/build/msf-solvers/*/out/*.so | grep -oP 'GLIBC_2\.\K\d+' | sort -n | tail -n 1)
 if [[ $wheel =~ manylinux_2_([0-9]+)_ ]] && [ "$needed" -gt "${BASH_REMATCH[1]}" ]; then
     echo "wheel.sh: the preloaded libraries need glibc 2.$needed, which $wheel does not promise" >&2
     exit 1
