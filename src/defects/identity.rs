@@ -26,7 +26,7 @@ use msf_support::storage::{names, read_json};
 /// What a solver prints for any stack overflow, null pointer or uncaught exception.
 const VAGUE_MESSAGES: [&str; 3] = ["segfault", "Segmentation fault", "terminate"];
 /// The kinds that are no finding's.
-pub(crate) const SLOW: &str = "slow";
+const SLOW: &str = "slow";
 const GROWING: &str = "growing";
 
 /// It has none of a user's words.
@@ -123,8 +123,9 @@ impl Identity {
         }
     }
 
-    /// Of the defect or finding in a folder, with its cause in a line of Markdown.
-    pub(crate) fn read(folder: &Path) -> Option<(Self, String)> {
+    /// Of the defect or finding in a folder, with its cause in a line of Markdown. Formats 1 and 2
+    /// have no report that names the cause.
+    pub(crate) fn read(folder: &Path) -> Option<(Self, Option<String>)> {
         #[derive(Deserialize)]
         struct Record {
             defect: Option<Defect>,
@@ -137,12 +138,19 @@ impl Identity {
             let mut title = format!("{} of {}", finding.kind, identity.solvers.join(", "));
             let operators: Vec<String> = identity.operators.iter().map(|it| code(it)).collect();
             title.extend(operators.first().map(|_| format!(" on {}", operators.join(", "))));
-            return Some((identity, title));
+            return Some((identity, Some(title)));
         }
 
         let cause = read(REPORT_JSON).and_then(|it| it.cause);
-        let title = cause.as_ref().map_or_else(|| SLOW.to_owned(), CauseReport::headline);
-        Some((Identity::of_defect_in(cause.as_ref(), folder)?, without_paths(&title, &[])))
+        let title = cause.as_ref().map(|it| without_paths(&it.headline(), &[]));
+        Some((Identity::of_defect_in(cause.as_ref(), folder)?, title))
+    }
+
+    /// The same, with the kind as the title where no report names the cause.
+    pub(crate) fn read_titled(folder: &Path) -> Option<(Self, String)> {
+        let (identity, title) = Identity::read(folder)?;
+        let title = title.unwrap_or_else(|| identity.kind.clone());
+        Some((identity, title))
     }
 
     pub(crate) fn is_slow(&self) -> bool {

@@ -101,7 +101,7 @@ fn list_sightings(night: &Run) -> Vec<Sighting<'_>> {
     let findings = findings.map(|it| ("finding", it.folder(&night.root.join(names::HUNT))));
 
     let sight = |(what, folder): (&str, PathBuf)| {
-        let (identity, title) = Identity::read(&folder)?;
+        let (identity, title) = Identity::read_titled(&folder)?;
         Some(Sighting {
             night,
             name: format!("{what} {}", name_of(&folder)),

@@ -152,7 +152,8 @@ fn find_defect(path: &Path, number: Option<&str>) -> anyhow::Result<PathBuf> {
 }
 
 fn identify(folder: &Path) -> anyhow::Result<(Identity, String)> {
-    Identity::read(folder).filter(|_| PathKind::of(folder) == PathKind::Defect).with_context(|| {
+    let is_defect = PathKind::of(folder) == PathKind::Defect;
+    Identity::read_titled(folder).filter(|_| is_defect).with_context(|| {
         format!(
             "{} is not the folder of a defect or finding: name one, such as RUN/defects/001, or a \
              run and a number",

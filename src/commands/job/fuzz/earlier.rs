@@ -15,7 +15,7 @@ use crate::defects::guard::test::Outcome as Tested;
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::hunt::unchecked::read_outcome;
-use crate::defects::identity::{Identity, SLOW};
+use crate::defects::identity::Identity;
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::{self, Scope};
 use crate::defects::store::{Entry, Session, Store};
@@ -231,21 +231,22 @@ impl Earlier {
     ) -> anyhow::Result<()> {
         let before = std::mem::take(&mut self.defects);
         self.defects = recheck(&before, store, session, interrupt)?;
-        self.recheck_findings(&before, session, interrupt)?;
 
         // A defect keeps the cause of its report, although its other scripts have other operators.
         for (name, defect) in &mut self.defects {
             let reported = self.folders.get(name).and_then(|it| Identity::read(it));
-            let remembered =
-                before.get(name).and_then(|it| Some((it.identity.clone()?, it.cause.clone())));
+            let recall = || {
+                let known = before.get(name)?;
+                Some((known.identity.clone()?, Some(known.cause.clone())))
+            };
 
-            let Some((identity, cause)) = reported.or(remembered) else { continue };
+            let Some((identity, cause)) = reported.or_else(recall) else { continue };
             defect.identity = Some(identity);
-            // Formats 1 and 2 have no report that says more.
-            if cause != SLOW {
+            if let Some(cause) = cause {
                 defect.cause = cause;
             }
         }
+        self.recheck_findings(&before, session, interrupt)?;
 
         let is_newly_fixed = |name: &String| {
             self.defects.get(name).is_some_and(|it| it.fixed)
@@ -272,7 +273,7 @@ impl Earlier {
     ) -> anyhow::Result<()> {
         for (name, folder) in self.folders.iter().filter(|(it, _)| it.starts_with("finding")) {
             let test = test_of_finding(folder, interrupt).ok().flatten();
-            let Some((test, (identity, cause))) = test.zip(Identity::read(folder)) else {
+            let Some((test, (identity, cause))) = test.zip(Identity::read_titled(folder)) else {
                 continue;
             };
 
@@ -290,8 +291,15 @@ impl Earlier {
             let script =
                 if returned { std::fs::read_to_string(&test.file)? } else { String::new() };
             let checks = before.get(name).map_or(0, |it| it.checks) + 1;
-            let known =
-                KnownDefect { cause, fixed, returned, script, checks, ..KnownDefect::default() };
+            let known = KnownDefect {
+                cause,
+                fixed,
+                returned,
+                script,
+                checks,
+                identity: Some(identity),
+                ..KnownDefect::default()
+            };
             self.defects.insert(name.clone(), known);
         }
         Ok(())
