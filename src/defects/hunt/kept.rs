@@ -215,8 +215,7 @@ impl Property for KeptFinding<'_> {
         if let Some((found, provers)) = &self.by_query {
             let mut seconds = 0.0;
             let check = AnswerCheck { provers, limit: self.limit, interrupt };
-            let holds =
-                Shown::asked(found, script, check, &mut seconds)?.is_some_and(|it| !it.is_once());
+            let holds = Shown::is_shown_by(found, script, check, &mut seconds)?;
             self.add(seconds);
             return Ok(if holds { Judgement::Holds } else { Judgement::Fails });
         }

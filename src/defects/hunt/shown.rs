@@ -41,6 +41,33 @@ impl<'a> Shown<'a> {
         check: AnswerCheck<'_>,
         seconds: &mut f64,
     ) -> Result<Option<Self>, OracleError> {
+        let Some(mut shown) = Shown::ask_again(found, script, check, seconds)? else {
+            return Ok(None);
+        };
+
+        // An incremental script has no witness to carry over, but its reduced form may.
+        if shown.witness.is_none() && !shown.is_once() {
+            shown.witness = Witness::among(&shown.testimonies, script, check.provers);
+        }
+        Ok(Some(shown))
+    }
+
+    /// Whether `script` shows the finding when its solvers are asked.
+    pub(crate) fn is_shown_by(
+        found: &'a Found,
+        script: &Script,
+        check: AnswerCheck<'_>,
+        seconds: &mut f64,
+    ) -> Result<bool, OracleError> {
+        Ok(Shown::ask_again(found, script, check, seconds)?.is_some_and(|it| !it.is_once()))
+    }
+
+    fn ask_again(
+        found: &'a Found,
+        script: &Script,
+        check: AnswerCheck<'_>,
+        seconds: &mut f64,
+    ) -> Result<Option<Self>, OracleError> {
         let was_asked = |prover: &&dyn Prover| {
             found.testimonies.iter().any(|each| each.solver == prover.name())
         };
@@ -71,8 +98,6 @@ impl<'a> Shown<'a> {
             let is_same =
                 |it: &Finding| found.finding.is_like(it) && !crashed_once(it, &testimonies);
             if let Some(finding) = findings.into_iter().find(is_same) {
-                // An incremental script has no witness to carry over, but its reduced form may.
-                let witness = witness.or_else(|| Witness::among(&testimonies, script, &provers));
                 let script = script.clone();
                 return Ok(Some(Shown {
                     found,

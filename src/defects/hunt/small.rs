@@ -109,12 +109,13 @@ impl<'a> Jury<'a> {
         named.retain(|it| !self.helpers.contains(&it.name()));
 
         let check = AnswerCheck { provers: &named, ..self.check };
-        let ask = || self.pay(|seconds| Shown::asked(found, &found.case.script, check, seconds));
+        let ask =
+            || self.pay(|seconds| Shown::is_shown_by(found, &found.case.script, check, seconds));
         let is_by_query = KeptFinding::of(found, self.check.provers, self.check.limit, None)
             .is_some_and(|it| it.is_by_query());
         let suffice = match (is_by_query && !self.helpers.is_empty()).then(ask) {
             None | Some(Err(OracleError::Interrupted)) => false,
-            Some(shown) => shown?.is_some_and(|it| !it.is_once()),
+            Some(is_shown) => is_shown?,
         };
         Ok(if suffice { named } else { self.check.provers.to_vec() })
     }
