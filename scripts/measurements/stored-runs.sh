@@ -112,7 +112,8 @@ causes() {
         if [ ! -f "$list" ]; then
             "$program" triage "$experiment/runs/$run/population" --target z3str3 --reference cvc4 \
                 --limit 5s --confirm-limit 5s --no-explain --out "$out" >/dev/null
-            sed -E -f scripts/measurements/drop-links.sed "$out/triage.md" >"$list"
+            sed -E -f scripts/measurements/drop-links.sed "$out/triage.md" >"$scratch/list"
+            mv "$scratch/list" "$list"
         fi
         echo "$list:$(sed -n '1s/^#//p' "$list")"
     done
