@@ -11,6 +11,7 @@ use nix::sys::signal::{Signal, kill, killpg};
 use nix::unistd::Pid;
 
 use crate::support::experiment::{Experiment, RUNS, Recorded, logs, text, until};
+use crate::support::folder::has;
 use crate::support::stored::read_column;
 use crate::support::timing::PATIENCE;
 
@@ -143,7 +144,7 @@ fn nothing_is_left_to_do(experiment: &Experiment) {
     let before = content();
     let output = experiment.ask("run", &["--jobs", "2"]);
     assert!(output.status.success(), "{}", text(&output));
-    assert!(text(&output).contains("| default |"), "the first table is printed: {}", text(&output));
+    has(&text(&output), &["| default |", "4 of 4 runs are finished"]);
     assert!(content() == before, "no evaluation is made again");
     experiment.assert_complete();
 }

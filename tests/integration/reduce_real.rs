@@ -196,6 +196,7 @@ fn versions_are_compared_and_findings_become_few_defects() {
     );
     let limit = option(limit);
 
+    let out = folder.path("triage");
     let triage = format!(
         "triage raw --out triage --also z3@5.4.1 --limit {limit} --confirm-limit {limit} \
          --no-explain --fail-on-defect --json"
@@ -203,18 +204,14 @@ fn versions_are_compared_and_findings_become_few_defects() {
     let output = folder.command(&triage).output().expect("the program starts");
     assert_eq!(output.status.code(), Some(1), "{output:?}");
     let triaged: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
-
-    // A step of a reduction that is slow for another cause may become a defect of its own.
-    let has_input = |defect: &&serde_json::Value| {
-        defect["members"].as_array().expect("a list").iter().any(|it| it["is_stray"].is_null())
-    };
-    let defects: Vec<_> =
-        triaged["defects"].as_array().expect("a list").iter().filter(has_input).collect();
-    assert_eq!(defects.len(), 1, "two instances of one defect: {triaged:#}");
+    let defects = &triaged["defects"];
+    assert_eq!(
+        defects.as_array().map(Vec::len),
+        Some(1),
+        "two instances of one defect: {defects:#}"
+    );
     assert_eq!(defects[0]["severity"]["members"], 2);
-
-    let number = format!("{:03}", defects[0]["number"].as_u64().expect("a number"));
-    let report = folder.read(&format!("triage/clusters/{number}/report.md"));
+    let report = fs::read_to_string(out.join("clusters/001/report.md")).expect("a report");
     for words in [
         "## Random seeds",
         "## Equivalent forms",
@@ -225,24 +222,22 @@ fn versions_are_compared_and_findings_become_few_defects() {
         assert!(report.contains(words), "{words}: {report}");
     }
     // Once more: what was reduced is not reduced again, and says the same.
-    let reduced = format!("triage/clusters/{number}/reduced.smt2");
-    let instance = folder.read(&reduced);
+    let instance = fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance");
     folder.ends(1, &triage);
-    assert_eq!(folder.read(&reduced), instance);
+    assert_eq!(
+        fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance"),
+        instance
+    );
 
     let matrix = folder.json(&format!(
         "matrix triage raw/quick.smt2 --solver z3str3@4.8.10 --solver z3@5.4.1 --limit {limit} \
          --out matrix"
     ));
-    let rows = matrix["rows"].as_array().expect("a list");
-    let [of_defect, of_quick] = [number.as_str(), "quick"].map(|name| {
-        rows.iter().find(|it| it["instance"] == name).unwrap_or_else(|| panic!("{name}: {matrix}"))
-    });
-    assert_eq!(of_defect["first_bad"], "z3str3@4.8.10", "{matrix:#}");
+    assert_eq!(matrix["rows"][0]["first_bad"], "z3str3@4.8.10", "{matrix:#}");
     // Z3 5.4.1 answers, but with another string solver: that is no fix of Z3str3.
-    assert_eq!(of_defect["cells"][1]["verdict"], "answers", "{matrix:#}");
-    assert_eq!(of_defect["first_good"], serde_json::Value::Null, "{matrix:#}");
-    assert_eq!(of_quick["first_bad"], serde_json::Value::Null, "{matrix:#}");
+    assert_eq!(matrix["rows"][0]["cells"][1]["verdict"], "answers", "{matrix:#}");
+    assert_eq!(matrix["rows"][0]["first_good"], serde_json::Value::Null, "{matrix:#}");
+    assert_eq!(matrix["rows"][1]["first_bad"], serde_json::Value::Null, "{matrix:#}");
     for file in ["matrix.svg", "matrix.png", "matrix.csv", "matrix.md"] {
         assert!(folder.path("matrix").join(file).is_file(), "{file}");
     }
