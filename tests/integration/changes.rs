@@ -6,10 +6,10 @@ use serde_json::json;
 
 use crate::support::folder::{Folder, has};
 use crate::support::regressions::{ALSO_SLOW, GIVES_UP_ON_STRINGS, SLOW};
-use crate::support::timing::{limit_for, option};
+use crate::support::timing::{limit_for, option, users_limit_for};
 
-fn limits(reference: &str, script: &str) -> String {
-    let limit = option(limit_for(reference, script, Duration::from_secs(1)));
+fn limits(reference: &str, limit: Duration) -> String {
+    let limit = option(limit);
     format!("--reference {reference} --limit {limit} --confirm-limit {limit}")
 }
 
@@ -25,7 +25,7 @@ fn a_new_string_solver_is_one_defect_and_a_wrong_reference_is_none() {
          (assert (= (lambda ((i Int)) (ite a 1 0)) (store (lambda ((i Int)) i) 0 0)))(check-sat)",
     );
 
-    let limits = limits("z3@4.15.4", ALSO_SLOW);
+    let limits = limits("z3@4.15.4", users_limit_for("z3@4.15.4", ALSO_SLOW));
     let list = folder.json(&format!("triage in --target z3@5.5.0 {limits} --no-explain --out t"));
 
     assert_eq!(list["defects"].as_array().map(Vec::len), Some(1), "{list}");
@@ -53,7 +53,7 @@ fn a_changed_default_is_named_and_an_experimental_operator_is_ranked_last() {
          (assert (< (int.log2 a) (int.log2 b)))(check-sat)",
     );
 
-    let limits = limits("cvc5@1.3.2", script);
+    let limits = limits("cvc5@1.3.2", users_limit_for("cvc5@1.3.2", script));
     let list = folder
         .json(&format!("triage b.smt2 a.smt2 --target cvc5@1.4.2 {limits} --no-explain --out t"));
 
@@ -78,7 +78,7 @@ fn a_known_change_covers_its_component_until_the_solver_is_built_again() {
     let fuzz = format!(
         "fuzz --target ./z3 {} --evaluations 1 --jobs 1 --no-hunt --no-triage --known nights \
          --fail-on-regression",
-        limits("z3@5.4.2", ALSO_SLOW)
+        limits("z3@5.4.2", limit_for("z3@5.4.2", ALSO_SLOW, Duration::from_secs(1)))
     );
     folder.ends(1, &format!("{fuzz} --seeds a.smt2 --out nights/1"));
     let second = folder.run(&format!("{fuzz} --seeds b.smt2 --out nights/2"));

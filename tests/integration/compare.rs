@@ -8,7 +8,7 @@ use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
 use crate::support::regressions::{GIVES_UP_ON_STRINGS, SLOW};
 use crate::support::shell_solver::solver_that;
-use crate::support::timing::{ample_for, limit_for, option, with_enough_time};
+use crate::support::timing::{ample_for, option, users_limit_for, with_enough_time};
 
 const EASY: &str = "(declare-const p Bool)(assert p)(check-sat)(get-model)";
 const UNSATISFIABLE: &str = "(assert false)(check-sat)(get-model)";
@@ -96,7 +96,7 @@ fn an_option_that_restores_a_loss_is_tried_on_all_queries() {
                   (assert ((_ divisible 2) (div 0 0)))(check-sat)";
     let folder = Folder::new(script, &["cvc5@1.3.2", "cvc5@1.4.2"]);
     folder.write("easy.smt2", EASY);
-    let limit = option(limit_for("cvc5@1.3.2", script, Duration::from_secs(1)));
+    let limit = option(users_limit_for("cvc5@1.3.2", script));
 
     let solvers = "--target cvc5@1.4.2 --reference cvc5@1.3.2";
     let compared = folder.json(&format!("compare a.smt2 easy.smt2 {solvers} --limit {limit}"));
@@ -217,7 +217,7 @@ fn a_proof_that_another_solver_loses_gets_its_option_and_stays_a_proof() {
                   (assert (= #x2 (select cells (bvadd #x000003 ((_ zero_extend 12) j)))))\
                   (check-sat)";
     let folder = Folder::new(script, &["cvc5@1.4.2", "z3@5.5.0"]);
-    let limit = option(limit_for("z3@5.5.0", script, Duration::from_secs(1)));
+    let limit = option(users_limit_for("z3@5.5.0", script));
 
     let solvers = "--target cvc5@1.4.2 --reference z3@5.5.0";
     let compared = folder.json(&format!("compare a.smt2 {solvers} --limit {limit}"));

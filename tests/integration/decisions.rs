@@ -1,12 +1,10 @@
 //! A marked cause fails no check, a new one does, and nights have one history.
 
-use std::time::Duration;
-
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
-use crate::support::regressions::SLOW;
+use crate::support::regressions::{GIVES_UP_ON_STRINGS, SLOW};
 use crate::support::shell_solver::write_executable;
-use crate::support::timing::{limit_for, option};
+use crate::support::timing::{option, users_limit_for};
 
 const FILE: &str = "mulstringfuzz-decisions.toml";
 
@@ -74,9 +72,22 @@ fn a_marked_crash_fails_no_night_and_a_new_one_does_until_it_is_fixed() {
 }
 
 #[test]
-fn a_decision_follows_a_slow_cause_into_another_triage_and_a_comparison() {
-    let folder = Folder::new(SLOW, &["z3@5.4.2", "z3@5.5.0"]);
-    let limit = option(limit_for("z3@5.4.2", SLOW, Duration::from_millis(300)));
+fn a_decision_follows_a_defect_on_which_the_target_gives_up() {
+    assert_decision_follows(GIVES_UP_ON_STRINGS, "str.contains");
+}
+
+/// The place and the cure of a slow cause come from timed runs.
+#[test]
+#[ignore = "a long check"]
+fn a_decision_follows_a_slow_defect() {
+    assert_decision_follows(SLOW, "str.in_re");
+}
+
+/// A mark on the script's defect holds in another triage and in a comparison, but not for a crash
+/// on its `operator`.
+fn assert_decision_follows(script: &str, operator: &str) {
+    let folder = Folder::new(script, &["z3@5.4.2", "z3@5.5.0"]);
+    let limit = option(users_limit_for("z3@5.4.2", script));
     let pair = format!("a.smt2 --target z3@5.5.0 --reference z3@5.4.2 --limit {limit}");
     let triage = format!("triage {pair} --confirm-limit {limit} --no-explain --fail-on-defect");
 
@@ -87,7 +98,7 @@ fn a_decision_follows_a_slow_cause_into_another_triage_and_a_comparison() {
     has(&folder.run("export first --format z3 --out tests"), &["is left out: won't fix"]);
 
     has(&folder.run("regress first --target z3@5.5.0"), &["KNOWN"]);
-    build(&folder, &["str.in_re"]);
+    build(&folder, &[operator]);
     has(&folder.ends(1, "regress first --target ./z3"), &["FAIL", "crash"]);
 }
 

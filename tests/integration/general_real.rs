@@ -1,10 +1,8 @@
 //! The general generator on real solvers, and what becomes of its kinds of script.
 
-use std::time::Duration;
-
 use crate::support::folder::{Folder, has};
 use crate::support::sweep::Sweep;
-use crate::support::timing::{limit_for, option};
+use crate::support::timing::{option, users_limit_for};
 
 const ONLY_SEARCH: &str =
     "--limit 200ms --jobs 1 --seed 1 --no-hunt --no-learn --no-confirm --no-triage --out run";
@@ -46,48 +44,31 @@ fn a_part_that_a_solver_lacks_is_refused_before_the_run() {
 }
 
 #[test]
-fn a_cause_names_the_command_that_it_needs_and_the_others_are_dropped() {
+fn an_objective_is_the_one_command_that_stays_and_only_z3_gets_its_test() {
     // Z3 5.0.0 goes on improving an objective without a bound.
     let script = "(set-option :smt.ematching false)(declare-const a Int)(declare-const b Int)\
-                  (declare-const p Bool)(push 1)(assert (! (> b (mod 0 a)) :named n))\
-                  (assert-soft p)(maximize a)(check-sat)";
-    let folder = Folder::new(script, &["z3@5.0.0", "z3@4.16.0"]);
-    let limit = option(limit_for("z3@4.16.0", script, Duration::from_millis(500)));
+                  (declare-const c Int)(declare-const p Bool)(define-fun unused () Int (abs c))\
+                  (push 1)(assert (! (> 4 (mod b 6) b) :named n))(assert-soft p)\
+                  (maximize (+ 0 (* 1 (mod 0 a))))(check-sat)";
+    let folder = Folder::new(script, &["z3@5.0.0", "z3@4.16.0", "cvc5@1.4.2"]);
+    let limit = option(users_limit_for("z3@4.16.0", script));
     let solvers = "--target z3@5.0.0 --reference z3@4.16.0";
     let list = folder
         .json(&format!("triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --out t"));
     assert_eq!(list["defects"][0]["cause"]["needs"], serde_json::json!(["objective"]), "{list}");
     has(
         &folder.read("t/clusters/001/report.md"),
-        &["and an objective.", "An objective may be unbounded"],
+        &["`mod` and an objective.", "An objective may be unbounded", "No optimum was checked"],
     );
+
     let reduced = folder.read("t/clusters/001/reduced.smt2");
-    assert!(
-        !["set-option", "push", "assert-soft"].iter().any(|it| reduced.contains(it)),
-        "{reduced}"
-    );
+    let dropped = ["set-option", "push", "assert-soft", "unused", "(* 1", "(+ 0"];
+    has(&reduced, &["(maximize var0)"]);
+    assert!(!dropped.iter().any(|it| reduced.contains(it)), "{reduced}");
+
     folder.run("regress t --target z3@4.16.0");
     folder.ends(1, "regress t --target z3@5.0.0 --limit 500ms");
-}
 
-#[test]
-fn the_term_of_an_objective_is_reduced_and_only_z3_gets_its_test() {
-    let script = "(declare-const a Int)(declare-const b Int)(declare-const c Int)\
-                  (define-fun unused () Int (abs c))(assert (> 4 (mod b 6) b))\
-                  (maximize (+ 0 (* 1 (mod 0 a))))(check-sat)";
-    let folder = Folder::new(script, &["z3@5.0.0", "z3@4.16.0", "cvc5@1.4.2"]);
-    let limit = option(limit_for("z3@4.16.0", script, Duration::from_millis(500)));
-    let solvers = "--target z3@5.0.0 --reference z3@4.16.0";
-    folder.run(&format!(
-        "triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --no-explain --out t"
-    ));
-    let reduced = folder.read("t/clusters/001/reduced.smt2");
-    has(&reduced, &["(maximize var0)"]);
-    has(
-        &folder.read("t/clusters/001/report.md"),
-        &["`mod` and an objective", "No optimum was checked"],
-    );
-    assert!(!["unused", "(* 1", "(+ 0"].iter().any(|it| reduced.contains(it)), "{reduced}");
     folder.run("export t --format z3 --out tests");
     folder.run("regress tests --target z3@4.16.0");
     has(&folder.ends(2, "export t --format cvc5 --out others"), &["cvc5 cannot read it"]);
@@ -103,11 +84,7 @@ fn a_report_names_the_release_that_is_set_up_at_which_a_script_turns_slow() {
     let folder = Folder::new("", &["z3@4.15.4", "z3@4.15.8", "z3@4.16.0", "z3@5.0.0"]);
     folder.write("a.smt2", script("(distinct x (mod x y))"));
     let solvers = "--target z3@5.0.0 --reference z3@4.15.4";
-    let limit = option(limit_for(
-        "z3@4.15.4",
-        &script("(distinct x (mod x y))"),
-        Duration::from_millis(500),
-    ));
+    let limit = option(users_limit_for("z3@4.15.4", &script("(distinct x (mod x y))")));
     let list = folder.json(&format!(
         "triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --no-explain --out t"
     ));

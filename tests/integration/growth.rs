@@ -7,6 +7,7 @@ use std::process::{Command, Stdio};
 use serde_json::Value;
 
 use crate::support::folder::{Folder, has};
+use crate::support::marks::{MARK, assert_no_mark};
 use crate::support::timing::wait_until;
 
 const PAIR: &str = "--target cvc5@1.4.2 --reference cvc4";
@@ -16,13 +17,14 @@ const FUNCTION: &str = "AssertionPipeline::push_back";
 /// cvc5 splits a conjunction without a cache, so it visits each level three times for each visit of
 /// the level above.
 fn conjunctions(levels: usize) -> String {
-    let mut script = "(set-logic ALL)(declare-const p Bool)(declare-const x Int)(assert (< x 5))\
-                      (assert (let ((t0 p))"
+    let mut script = "(set-logic ALL)(declare-const zqxFlag Bool)(declare-const x Int)\
+                      (assert (< x 5))(assert (let ((zqx0 zqxFlag))"
         .to_owned();
     for level in 0..levels {
-        let _ = write!(script, " (let ((t{} (and (and t{level} t{level}) t{level})))", level + 1);
+        let below = format!("zqx{level}");
+        let _ = write!(script, " (let ((zqx{} (and (and {below} {below}) {below})))", level + 1);
     }
-    format!("{script} t{levels}{})) (check-sat)", ")".repeat(levels))
+    format!("{script} zqx{levels}{})) (check-sat)", ")".repeat(levels))
 }
 
 fn assert_exponential(growth: &Value) {
@@ -129,15 +131,18 @@ fn growth_between_releases_gets_its_first_bad_release_and_its_cure() {
 }
 
 #[test]
-fn an_explanation_has_the_template_and_its_loop() {
-    let folder = Folder::new(&conjunctions(24), &SOLVERS);
+fn an_explanation_has_the_template_and_its_loop_without_the_users_words() {
+    let folder = Folder::new("", &SOLVERS);
+    folder.write("zqx/zqx.smt2", conjunctions(24));
 
-    let explained = folder.json(&format!("explain a.smt2 {PAIR} --limit 1s --out explained"));
+    let explained = folder.json(&format!("explain zqx/zqx.smt2 {PAIR} --limit 1s --out zqx/out"));
     assert_exponential(&explained["template"]);
     assert!(explained["template"]["chain"]["not_counted"].is_null(), "{explained:#}");
     let said = ["## How it grows", "That is exponential.", "recursive |", "## Equivalent forms"];
-    has(&folder.read("explained/explanation.md"), &said);
-    assert!(folder.path("explained/grow.py").is_file());
+    has(&folder.read("zqx/out/explanation.md"), &said);
+
+    has(&assert_no_mark(&folder, "zqx/out", false), &["grow.py", "growth.svg"]);
+    has(&folder.read("zqx/out/private-grow.py"), &[MARK]);
 }
 
 #[test]
@@ -210,13 +215,19 @@ fn a_killed_search_of_templates_keeps_its_clock_and_shows_its_progress() {
 }
 
 #[test]
-fn other_versions_run_the_last_size() {
-    let folder = Folder::new(&conjunctions(24), &["cvc5@1.4.2", "cvc5@1.4.0", "cvc4"]);
+fn an_issue_has_other_versions_at_the_last_size_and_none_of_the_users_words() {
+    let folder = Folder::new("", &["cvc5@1.4.2", "cvc5@1.4.0", "cvc4"]);
+    folder.write("zqx/zqx.smt2", conjunctions(24));
 
-    let limits = "--limit 1s --confirm-limit 1s";
-    let list = folder.json(&format!("triage a.smt2 {PAIR} {limits} --also cvc5@1.4.0 --out out"));
+    let list = folder.json(&format!(
+        "triage zqx/zqx.smt2 {PAIR} --limit 1s --confirm-limit 1s --also cvc5@1.4.0 --out zqx/out"
+    ));
     let defect = &list["defects"][0];
     assert_eq!(defect["kind"], "growth", "{list:#}");
     assert_eq!(defect["versions"]["solvers"][0], "cvc5@1.4.0", "{defect:#}");
-    has(&folder.read("out/clusters/001/issue.md"), &["1.4.0"]);
+
+    has(&folder.read("zqx/out/clusters/001/issue.md"), &["1.4.0"]);
+    has(&folder.read("zqx/out/issue.md"), &["```python", "were replaced"]);
+    has(&assert_no_mark(&folder, "zqx/out", false), &["grow.py", "issue.md"]);
+    has(&folder.read("zqx/out/clusters/001/private-names.tsv"), &["\tzqx\n"]);
 }

@@ -7,7 +7,8 @@ use std::time::Duration;
 use mulstringfuzz::{Fuzzer, Interrupt, ParseOptions, Reducer, Sample, Script, Triager, parse};
 
 use crate::support::folder::{Folder, has};
-use crate::support::timing::limit_for;
+use crate::support::regressions::GIVES_UP_ON_STRINGS;
+use crate::support::timing::users_limit_for;
 
 /// cvc5 1.4.2 loops on the first assertion.
 const SLOW: &str = r#"(declare-const x Int) (declare-const y String)
@@ -40,13 +41,17 @@ fn a_reduction_keeps_a_closures_property_and_returns_its_error() {
 
 #[test]
 fn a_triage_returns_each_cause_with_its_script_and_report() {
-    let folder = Folder::new(SLOW, &["z3@5.4.2", "cvc5@1.4.2"]);
-    let limit = limit_for("z3@5.4.2", SLOW, Duration::from_millis(500));
-    let triager = Triager::new("cvc5@1.4.2", "z3@5.4.2").limit(limit).solver_budget(60 * limit);
+    let script = format!("(declare-const spare Int)(assert (> spare 7)){GIVES_UP_ON_STRINGS}");
+    let folder = Folder::new(&script, &["z3@5.4.2", "z3@5.5.0"]);
+    let limit = users_limit_for("z3@5.4.2", &script);
+    let triager = Triager::new("z3@5.5.0", "z3@5.4.2").limit(limit).solver_budget(60 * limit);
     let defects = triager.run([folder.path("a.smt2")], folder.path("out")).expect("a triage");
     assert_eq!(defects.iter().map(|it| it.number).collect::<Vec<_>>(), [1]);
-    has(&defects[0].cause, &["`str.from_int`"]);
-    assert!(defects[0].report.is_file() && defects[0].script.assertions().count() == 1);
+    has(&defects[0].cause, &["`str.contains`"]);
+    assert!(defects[0].report.is_file());
+
+    let operators = defects[0].script.operator_counts();
+    assert!(operators.contains_key("str.contains") && !operators.contains_key(">"));
 }
 
 #[test]

@@ -1,12 +1,9 @@
 //! Every command that a subcommand offers is run as it is printed. The solvers come from a file of
 //! profiles and the script's name has a blank, so an offer that is not whole fails.
 
-use std::time::Duration;
-
 use crate::support::folder::{Folder, has};
-use crate::support::installed::solver;
 use crate::support::regressions::{GIVES_UP_ON_SEQUENCES, SLOW};
-use crate::support::timing::{ample_for, option};
+use crate::support::timing::{option, users_limit_for};
 
 /// The order of the axioms decides whether Z3's one instance finds the contradiction.
 const UNSTABLE: &str = "(set-option :auto_config false)(set-option :smt.mbqi false)\
@@ -28,7 +25,7 @@ fn folder_with(script: &str) -> (Folder, String) {
     };
     folder.write("own.toml", [("old", "5.4.2"), ("new", "5.5.0")].map(profile).concat());
 
-    let limit = Duration::from_millis(400).max(2 * ample_for(&solver("z3@5.4.2"), SLOW));
+    let limit = users_limit_for("z3@5.4.2", SLOW);
     (folder, format!("--profiles own.toml --limit {}", option(limit)))
 }
 

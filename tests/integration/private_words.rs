@@ -1,15 +1,11 @@
-//! Text for others has none of the user's names, literals and paths.
-
-use std::fmt::Write;
-use std::fs;
-use std::time::Duration;
+//! Text for others has none of the user's names, literals and paths. `growth.rs` checks that for
+//! templates.
 
 use crate::support::folder::{Folder, has};
+use crate::support::marks::assert_no_mark;
 use crate::support::shell_solver::solver_that;
-use crate::support::timing::{limit_for, option};
+use crate::support::timing::{option, users_limit_for};
 
-/// It is in every name, literal, comment and folder.
-const MARK: &str = "zqx";
 const HEAD: &str = "; zqx\n(set-info :source |zqx|)(set-logic ALL)(echo \"zqx\")\
     (declare-sort ZqxSort 0)(declare-datatype ZqxPair ((zqxPair (zqxFirst Int) (zqxRest ZqxSort))))\
     (declare-const |zqx pair| ZqxPair)(declare-const zqxText String)";
@@ -19,44 +15,9 @@ const SLOW: &str = "(assert (! (> (zqxFirst |zqx pair|) 0) :named zqxLabel))\
     (assert (let ((zqxBound zqxText))\
       (str.in_re (str.++ zqxBound \"a\") (re.* (str.to_re zqxText)))))\
     (check-sat)";
-const FOR_OTHERS: [&str; 5] =
-    ["issue.md", "finding.md", "compare.md", "grow.py", "reduced.smt2.txt"];
 
 const TAKE_NO_SCRIPT: [&str; 7] =
     ["setup", "solvers", "experiment", "generate", "completions", "manual", "help"];
-
-/// Returns the names of the files that it has read.
-fn assert_no_mark(folder: &Folder, out: &str, is_all_for_others: bool) -> String {
-    let root = folder.path("").display().to_string();
-    let mut read = String::new();
-
-    for entry in walkdir::WalkDir::new(folder.path(out)).into_iter().flatten() {
-        let name = entry.file_name().to_string_lossy();
-        let is_plot = entry.path().extension().is_some_and(|it| it == "svg");
-        if entry.path().is_file() && (is_all_for_others || is_plot || FOR_OTHERS.contains(&&*name))
-        {
-            let text = fs::read_to_string(entry.path()).expect("a text");
-            let is_clean = !text.to_lowercase().contains(MARK) && !text.contains(&root);
-            assert!(is_clean && !name.contains(MARK), "{}:\n{text}", entry.path().display());
-            let _ = write!(read, "{name} ");
-        }
-    }
-    read
-}
-
-/// cvc5 takes exponential time in the number of levels.
-fn conjunctions(levels: usize) -> String {
-    let mut script =
-        "(set-logic ALL)(declare-const zqxFlag Bool)(assert (let ((zqx0 zqxFlag))".to_owned();
-    for level in 0..levels {
-        let _ = write!(
-            script,
-            " (let ((zqx{} (and (and zqx{level} zqx{level}) zqx{level})))",
-            level + 1
-        );
-    }
-    format!("{script} zqx{levels}{})) (check-sat)", ")".repeat(levels))
-}
 
 #[test]
 fn no_subcommand_writes_a_marked_word_for_others() {
@@ -66,7 +27,7 @@ fn no_subcommand_writes_a_marked_word_for_others() {
     folder.write("zqx/in/refused.smt2", "(assert zqxUndeclared)(check-sat)");
     folder.link("zqx/z3", "z3@5.5.0");
 
-    let limit = option(limit_for("z3@5.4.2", &slow, Duration::from_millis(300)));
+    let limit = option(users_limit_for("z3@5.4.2", &slow));
     let pair = format!("--target zqx/z3 --reference z3@5.4.2 --limit {limit}");
     let queries = folder.path("zqx/in");
 
@@ -137,11 +98,12 @@ fn hunt(folder: &Folder, word: &str) -> String {
 #[test]
 fn a_night_knows_that_an_earlier_one_had_seeds() {
     let folder = Folder::new("(declare-const zqx Int)(assert (> zqx 0))(check-sat)", &["z3@5.4.2"]);
-    let fuzz = "fuzz --target z3@5.4.2 --reference z3@5.4.2 --evaluations 1 --no-hunt";
+    let fuzz = "fuzz --target z3@5.4.2 --reference z3@5.4.2 --variant no-coverage \
+                --evaluations 1 --no-hunt";
 
-    folder.run(&format!("{fuzz} --generator all --seeds a.smt2 --out first"));
+    folder.run(&format!("{fuzz} --seeds a.smt2 --out first"));
     for (known, out) in [("first", "second"), ("second", "third")] {
-        folder.run(&format!("{fuzz} --generator all --known {known} --out {out}"));
+        folder.run(&format!("{fuzz} --known {known} --out {out}"));
         has(&folder.read(&format!("{out}/earlier.json")), &["\"had_seeds\": true"]);
     }
 }
@@ -165,22 +127,4 @@ fn the_issue_of_a_defect_that_needs_the_users_words_has_no_script_and_says_so() 
         .run("triage a.smt2 --profiles profiles.toml --target picky --reference sure --no-explain");
     has(&assert_no_mark(&folder, "triaged", false), &["issue.md"]);
     has(&folder.read("triaged/clusters/001/issue.md"), &["did not show with others"]);
-}
-
-#[test]
-fn a_growth_defect_has_no_marked_word_for_others() {
-    let folder = Folder::new("", &["cvc5@1.4.2", "cvc4"]);
-    folder.write("zqx/zqx-grown.smt2", conjunctions(24));
-
-    folder.run(
-        "triage zqx/zqx-grown.smt2 --target cvc5@1.4.2 --reference cvc4 --no-explain \
-         --limit 1s --confirm-limit 1s --out zqx/grown",
-    );
-    has(&assert_no_mark(&folder, "zqx/grown", false), &["grow.py", "issue.md"]);
-    has(&folder.read("zqx/grown/issue.md"), &["```python", "were replaced"]);
-    has(&folder.read("zqx/grown/clusters/001/private-names.tsv"), &["\tzqx\n"]);
-
-    folder.run("explain zqx/zqx-grown.smt2 --target cvc5@1.4.2 --limit 500ms --out zqx/explained");
-    has(&assert_no_mark(&folder, "zqx/explained", false), &["grow.py", "growth.svg"]);
-    has(&folder.read("zqx/explained/private-grow.py"), &[MARK]);
 }

@@ -3,7 +3,6 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use msf_solvers::solver::process::{Command, Interrupt, Limits, Run, Stopped, run};
 
@@ -11,7 +10,7 @@ use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
 use crate::support::markdown::Page;
 use crate::support::sweep::Sweep;
-use crate::support::timing::{limit_for, option};
+use crate::support::timing::{option, users_limit_for};
 
 const PUBLISHED: Sweep = Sweep::one_in(6);
 /// A slow target must have no answer in this part of its reported time, because this machine may be
@@ -180,7 +179,7 @@ fn the_commands_of_a_new_report_on_cvc5_show_its_claims() {
     let script = "(set-logic QF_NIA)(declare-const a Int)(assert (not ((_ divisible 2) (div a 0))))\
                   (assert ((_ divisible 2) (div 0 0)))(check-sat)";
     let folder = Folder::new(script, &["cvc5@1.3.2", "cvc5@1.4.2", "z3@5.4.2"]);
-    let limit = option(limit_for("cvc5@1.3.2", script, Duration::from_secs(1)));
+    let limit = option(users_limit_for("cvc5@1.3.2", script));
     folder.run(&format!(
         "triage a.smt2 --target cvc5@1.4.2 --reference cvc5@1.3.2 --limit {limit} --confirm-limit \
          {limit} --no-explain --out out"

@@ -10,6 +10,7 @@ pub(crate) mod folder;
 pub(crate) mod gcov;
 pub(crate) mod installed;
 pub(crate) mod markdown;
+pub(crate) mod marks;
 pub(crate) mod own_process;
 pub(crate) mod program;
 pub(crate) mod regressions;

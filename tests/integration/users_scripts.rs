@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
-use crate::support::timing::{ample_for, option};
+use crate::support::timing::{ample_for, option, users_limit_for};
 
 const SOLVERS: [&str; 2] = ["z3@5.5.0", "cvc5@1.4.2"];
 const BOTH: &str = "--solver z3@5.5.0 --solver cvc5@1.4.2 --limit 2s";
@@ -132,8 +132,7 @@ fn a_reduction_keeps_its_result_although_the_input_has_definitions_and_other_que
          (define-fun all () Bool (and other {SLOW}))(check-sat)(assert all)(check-sat)(check-sat)"
     );
     let folder = Folder::new(&script, &["z3@5.5.0", "z3@5.4.2"]);
-    // The reference gets half of the limit if it needs it.
-    let limit = Duration::from_secs(1).max(2 * ample_for(&solver("z3@5.4.2"), &script));
+    let limit = users_limit_for("z3@5.4.2", &script);
     has(&folder.run(&format!("{KEEP_SLOW} --limit {}", option(limit))), &["keeping query 2 of 3"]);
     assert!(!folder.read("b.smt2").contains("define-fun"));
 }

@@ -9,7 +9,7 @@ use msf_solvers::solver::process::{Interrupt, Limits, Run};
 use crate::support::fixture::compiled_c;
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
-use crate::support::timing::{limit_for, option};
+use crate::support::timing::{limit_for, option, users_limit_for};
 
 const SLOW_FOR_CVC5: &str = "(set-logic ALL)(declare-const a Int)\
                              (assert (str.in_re (str.from_int a) (re.+ (str.to_re \"a\"))))\
@@ -67,7 +67,7 @@ fn failed_assertions_of_z3_differ_by_file_and_line() {
 #[test]
 fn cvc5_is_also_tried_in_safe_mode_without_expert_options_or_claims_about_seeds() {
     let folder = Folder::new(SLOW_FOR_CVC5, &["cvc5@1.4.2", "z3@5.5.0"]);
-    let limit = limit_for("z3@5.5.0", SLOW_FOR_CVC5, Duration::from_secs(1));
+    let limit = users_limit_for("z3@5.5.0", SLOW_FOR_CVC5);
     folder.run(&format!("{} --target cvc5@1.4.2 --reference z3@5.5.0", triage(limit, 90)));
     let issue = folder.read("t/clusters/001/issue.md");
     has(

@@ -1,18 +1,15 @@
 //! A user's slow script ends in a true text: with any solver, and with or without a reference.
 
-use std::time::Duration;
-
 use crate::support::folder::{Folder, has};
 use crate::support::installed::{cache, solver};
 use crate::support::regressions::SLOW;
 use crate::support::shell_solver::{solver_that, write_executable};
-use crate::support::timing::{ample_for, option};
+use crate::support::timing::{ample_for, option, users_limit_for};
 
 const EASY: &str = "(set-logic ALL)(check-sat)";
 
-/// A limit within half of which the solver answers the script.
 fn limit(reference: &str, script: &str) -> String {
-    option(Duration::from_millis(400).max(2 * ample_for(&solver(reference), script)))
+    option(users_limit_for(reference, script))
 }
 
 /// What a command prints on a machine that has only these releases of Z3.

@@ -202,16 +202,17 @@ fn status_sees_every_run_and_hunt() {
 #[test]
 fn a_report_shows_every_run_and_defect() {
     for left in Left::by_every_release() {
-        for (folder, runs) in [("paper", 1), ("default", 1), ("searches", 2)] {
+        let [paper, ..] = [("paper", 1), ("default", 1), ("searches", 2)].map(|(folder, runs)| {
             let written = left.printed_json(&format!("report {folder}"));
             assert_eq!(
                 (&written["runs"], &written["unfinished"]),
                 (&runs.into(), &0.into()),
                 "{folder}"
             );
-        }
+            written
+        });
         let drawn = |report: &Value| report["drawn"].as_array().expect("a list").clone();
-        let today = drawn(&left.printed_json("report paper"));
+        let today = drawn(&paper);
         assert!(
             drawn(&left.json("printed/report.json")).iter().all(|plot| today.contains(plot)),
             "{today:?}"

@@ -54,3 +54,9 @@ pub(crate) fn ample_for(solver: &Solver, script: &str) -> Duration {
 pub(crate) fn limit_for(reference: &str, script: &str, least: Duration) -> Duration {
     least.max(REFERENCE_SHARE * ample_for(&solver(reference), script))
 }
+
+/// The same for a user's script, on which the reference has half of the limit. A triage samples the
+/// target for the whole limit many times, so a longer one makes a test much slower.
+pub(crate) fn users_limit_for(reference: &str, script: &str) -> Duration {
+    Duration::from_millis(400).max(2 * ample_for(&solver(reference), script))
+}
