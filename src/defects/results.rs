@@ -23,6 +23,8 @@ use msf_support::storage::{names, version};
 /// An example lies so deep below a store at most: `RUN/triage/clusters/NNN/witnesses/FILE`.
 const DEEPEST_EXAMPLE: usize = 5;
 
+pub(crate) const REPORT_PAGE: &str = "report.html";
+
 /// What a path is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PathKind {

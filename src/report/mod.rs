@@ -24,6 +24,7 @@ use crate::defects::compare::Compared;
 use crate::defects::decisions::Decisions;
 use crate::defects::matrix::{Matrix, Measure};
 use crate::defects::reports::growth::GrowthReport;
+use crate::defects::results::REPORT_PAGE;
 use crate::experiments::tables::Choice;
 use figure::Figure;
 use figure::export::Picture;
@@ -84,7 +85,7 @@ pub(crate) fn write(
     let tables = study.make_tables(view.tables)?;
 
     // The page comes first, because it shows whose the plots are.
-    let page = out.join(PAGE);
+    let page = out.join(REPORT_PAGE);
     std::fs::create_dir_all(out).map_err(RecordError::write(out))?;
     write_atomically(&page, page::html(&study, &plots, &tables, out, view)?.as_bytes())?;
 
@@ -126,7 +127,6 @@ pub(crate) fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportErro
     write_figure(&plots::releases::figure(matrix), out, Size::default())
 }
 
-pub(crate) const PAGE: &str = "report.html";
 /// What the page of every release has in its script.
 pub(crate) const MARK: &str = "window.reportErrors";
 pub(crate) const PLOTS: &str = "plots";

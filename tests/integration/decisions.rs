@@ -68,7 +68,8 @@ fn a_marked_crash_fails_no_night_and_a_new_one_does_until_it_is_fixed() {
     has(&folder.ends(2, "mark nights 1 --same-as 2"), &["has this cause already"]);
 
     folder.run("mark nights 1 --undo");
-    folder.ends(1, "regress nights --target ./z3");
+    let said = folder.ends(1, "regress nights --target ./z3");
+    assert!(!said.contains("skipped"), "the files of our own report are no news: {said}");
 }
 
 #[test]

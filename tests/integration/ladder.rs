@@ -353,7 +353,7 @@ fn a_hunt_climbs_to_what_a_hard_seed_needs_unless_it_has_a_limit() {
             has_ladder,
             "{outcome}"
         );
-        assert_eq!(said.contains("gave slower scripts up early"), has_ladder, "{said}");
+        assert_eq!(said.contains("stopped slow runs early"), has_ladder, "{said}");
         assert_eq!(outcome["defects"][0]["kind"], "refutation-unsoundness");
     }
 }

@@ -167,8 +167,8 @@ impl Begun {
             && outcome.tally.answers.values().any(|it| it.contains_key(Answer::Timeout.name()))
         {
             console.say(
-                "the hunt gave slower scripts up early, as timeouts; a new hunt with --limit \
-                 gives each the same time",
+                "the hunt stopped slow runs early, and counted them as timeouts; with --limit, a \
+                 new hunt gives every run the same time",
             );
         }
         console.close();

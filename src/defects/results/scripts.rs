@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 
-use super::{PathKind, holds_defects, list};
+use super::{PathKind, REPORT_PAGE, holds_defects, list};
 use crate::defects::store::views::SCRIPT;
 use msf_smt::text::{log, uncompressed_name};
 use msf_support::note;
@@ -53,7 +53,7 @@ fn files_below(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
 
     let is_result = PathKind::of(folder) != PathKind::Folder
         || holds_defects(folder)
-        || [SCRIPT, names::COMPARISON].iter().any(|name| folder.join(name).is_file());
+        || [SCRIPT, names::COMPARISON, REPORT_PAGE].iter().any(|name| folder.join(name).is_file());
     files.retain(|file| !is_result || is_script(file));
     Ok(files)
 }
