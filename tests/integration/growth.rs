@@ -17,14 +17,19 @@ const FUNCTION: &str = "AssertionPipeline::push_back";
 /// cvc5 splits a conjunction without a cache, so it visits each level three times for each visit of
 /// the level above.
 fn conjunctions(levels: usize) -> String {
-    let mut script = "(set-logic ALL)(declare-const zqxFlag Bool)(declare-const x Int)\
-                      (assert (< x 5))(assert (let ((zqx0 zqxFlag))"
-        .to_owned();
+    name_conjunctions("p", "t", levels)
+}
+
+fn name_conjunctions(flag: &str, stem: &str, levels: usize) -> String {
+    let mut script = format!(
+        "(set-logic ALL)(declare-const {flag} Bool)(declare-const x Int)(assert (< x 5))\
+         (assert (let (({stem}0 {flag}))"
+    );
     for level in 0..levels {
-        let below = format!("zqx{level}");
-        let _ = write!(script, " (let ((zqx{} (and (and {below} {below}) {below})))", level + 1);
+        let below = format!("{stem}{level}");
+        let _ = write!(script, " (let (({stem}{} (and (and {below} {below}) {below})))", level + 1);
     }
-    format!("{script} zqx{levels}{})) (check-sat)", ")".repeat(levels))
+    format!("{script} {stem}{levels}{})) (check-sat)", ")".repeat(levels))
 }
 
 fn assert_exponential(growth: &Value) {
@@ -133,7 +138,7 @@ fn growth_between_releases_gets_its_first_bad_release_and_its_cure() {
 #[test]
 fn an_explanation_has_the_template_and_its_loop_without_the_users_words() {
     let folder = Folder::new("", &SOLVERS);
-    folder.write("zqx/zqx.smt2", conjunctions(24));
+    folder.write("zqx/zqx.smt2", name_conjunctions("zqxFlag", MARK, 24));
 
     let explained = folder.json(&format!("explain zqx/zqx.smt2 {PAIR} --limit 1s --out zqx/out"));
     assert_exponential(&explained["template"]);
@@ -217,7 +222,7 @@ fn a_killed_search_of_templates_keeps_its_clock_and_shows_its_progress() {
 #[test]
 fn an_issue_has_other_versions_at_the_last_size_and_none_of_the_users_words() {
     let folder = Folder::new("", &["cvc5@1.4.2", "cvc5@1.4.0", "cvc4"]);
-    folder.write("zqx/zqx.smt2", conjunctions(24));
+    folder.write("zqx/zqx.smt2", name_conjunctions("zqxFlag", MARK, 24));
 
     let list = folder.json(&format!(
         "triage zqx/zqx.smt2 {PAIR} --limit 1s --confirm-limit 1s --also cvc5@1.4.0 --out zqx/out"
