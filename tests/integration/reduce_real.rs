@@ -196,7 +196,6 @@ fn versions_are_compared_and_findings_become_few_defects() {
     );
     let limit = option(limit);
 
-    let out = folder.path("triage");
     let triage = format!(
         "triage raw --out triage --also z3@5.4.1 --limit {limit} --confirm-limit {limit} \
          --no-explain --fail-on-defect --json"
@@ -211,7 +210,7 @@ fn versions_are_compared_and_findings_become_few_defects() {
         "two instances of one defect: {defects:#}"
     );
     assert_eq!(defects[0]["severity"]["members"], 2);
-    let report = fs::read_to_string(out.join("clusters/001/report.md")).expect("a report");
+    let report = folder.read("triage/clusters/001/report.md");
     for words in [
         "## Random seeds",
         "## Equivalent forms",
@@ -222,12 +221,9 @@ fn versions_are_compared_and_findings_become_few_defects() {
         assert!(report.contains(words), "{words}: {report}");
     }
     // Once more: what was reduced is not reduced again, and says the same.
-    let instance = fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance");
+    let instance = folder.read("triage/clusters/001/reduced.smt2");
     folder.ends(1, &triage);
-    assert_eq!(
-        fs::read_to_string(out.join("clusters/001/reduced.smt2")).expect("an instance"),
-        instance
-    );
+    assert_eq!(folder.read("triage/clusters/001/reduced.smt2"), instance);
 
     let matrix = folder.json(&format!(
         "matrix triage raw/quick.smt2 --solver z3str3@4.8.10 --solver z3@5.4.1 --limit {limit} \
