@@ -86,7 +86,11 @@ pub(super) fn markdown(
     push_answers(&mut page, shown.last_answers());
     let beside =
         if assignment.is_empty() { "" } else { ", and the assignment as `assignment.smt2`" };
-    let _ = writeln!(page, "\n## How to reproduce\n\nSave the script as `instance.smt2`{beside}.");
+    // The finding's own folder has the unreduced script under that name.
+    let _ = writeln!(
+        page,
+        "\n## How to reproduce\n\nIn an empty folder, save the script as `instance.smt2`{beside}."
+    );
     if shown.is_once() {
         page.push_str("The finding did not reproduce. These are the original commands.\n");
     }

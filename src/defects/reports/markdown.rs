@@ -108,7 +108,7 @@ impl DefectReport {
 
         let mut out = format!(
             "\n{level} Further examples\n\n{} scripts seem to have this cause. Each example below \
-             fails in another place, and had only short runs.\n",
+             fails in another place, may need other operators, and had only short runs.\n",
             self.members.len()
         );
         for example in &self.examples {
