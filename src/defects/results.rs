@@ -24,6 +24,8 @@ use msf_support::storage::{names, version};
 const DEEPEST_EXAMPLE: usize = 5;
 
 pub(crate) const REPORT_PAGE: &str = "report.html";
+/// What the page of every release has in its script.
+pub(crate) const REPORT_MARK: &str = "window.reportErrors";
 
 /// What a path is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -138,6 +140,12 @@ pub(crate) fn whole_record(path: &Path) -> &Path {
 
 fn parent_of(path: &Path) -> Option<&Path> {
     path.parent().map(|it| if it.as_os_str().is_empty() { Path::new(".") } else { it })
+}
+
+/// Whether a folder has our `page`. Every release has written `mark` into that, which tells it from
+/// a user's file of the same name.
+pub(crate) fn has_page(folder: &Path, page: &str, mark: &str) -> bool {
+    fs::read_to_string(folder.join(page)).is_ok_and(|text| text.contains(mark))
 }
 
 pub(crate) fn has_store(folder: &Path) -> bool {

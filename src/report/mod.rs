@@ -127,8 +127,6 @@ pub(crate) fn write_matrix(matrix: &Matrix, out: &Path) -> Result<(), ReportErro
     write_figure(&plots::releases::figure(matrix), out, Size::default())
 }
 
-/// What the page of every release has in its script.
-pub(crate) const MARK: &str = "window.reportErrors";
 pub(crate) const PLOTS: &str = "plots";
 pub(crate) const COMPARISON_PAGE: &str = "compare.html";
 

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use crate::commands::job::decisions::{DecisionsFile, in_force};
 use crate::commands::job::place::check_folder_of_page;
-use crate::defects::results::REPORT_PAGE;
+use crate::defects::results::{REPORT_MARK, REPORT_PAGE};
 use crate::experiments::tables::Choice;
 use crate::report::figure::size::Size;
 use crate::report::{self, View, Written};
@@ -83,7 +83,7 @@ pub(crate) fn run(args: &ReportArgs, output: &mut dyn Write) -> anyhow::Result<(
         (None, [one]) => one.join("report"),
         (None, _) => bail!("several DIRs need --out FOLDER for their common report"),
     };
-    check_folder_of_page(&out, "a report", REPORT_PAGE, report::MARK)?;
+    check_folder_of_page(&out, "a report", REPORT_PAGE, REPORT_MARK)?;
     args.decisions.put_in_force()?;
     args.size.check()?;
     let ReportArgs { arms, tables, .. } = args;

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf, absolute};
 
 use anyhow::ensure;
 
-use crate::defects::results::{is_script, is_standard_input, scripts_at};
+use crate::defects::results::{has_page, is_script, is_standard_input, scripts_at};
 use msf_smt::text::list_included;
 use msf_smt::text::log::find_origin;
 use msf_support::failure::NotWritten;
@@ -69,16 +69,14 @@ pub(crate) fn check_folder(
     Ok(())
 }
 
-/// The same for a result whose first file is `page`. Every release has written `mark` into that,
-/// which tells it from a user's file of the same name.
+/// The same for a result whose first file is `page`, which has `mark`.
 pub(crate) fn check_folder_of_page(
     out: &Path,
     what: &str,
     page: &str,
     mark: &str,
 ) -> anyhow::Result<()> {
-    let has_earlier = fs::read_to_string(out.join(page)).is_ok_and(|text| text.contains(mark));
-    check_folder(out, what, has_earlier, |name| is_unfinished(name, page))
+    check_folder(out, what, has_page(out, page, mark), |name| is_unfinished(name, page))
 }
 
 /// The first of `STEM-001`, `STEM-002`, … that does not exist.

@@ -126,7 +126,7 @@ fn describe_answer(confirmed: &Confirmed) -> String {
 fn describe_seeds(confirmed: &Confirmed) -> String {
     let SeedProfile { seeds, slow, gave_up, answered, .. } = confirmed.profile;
     if seeds == 0 || confirmed.symptom().needs_whole_limit() {
-        return "The confirmation used only the default seed.".to_owned();
+        return "The confirmation tried no other seeds.".to_owned();
     }
 
     let mut paragraphs = vec![format!(

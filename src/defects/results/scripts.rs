@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 
-use super::{PathKind, REPORT_PAGE, holds_defects, list};
+use super::{PathKind, REPORT_MARK, REPORT_PAGE, has_page, holds_defects, list};
 use crate::defects::store::views::SCRIPT;
 use msf_smt::text::{log, uncompressed_name};
 use msf_support::note;
@@ -53,7 +53,8 @@ fn files_below(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
 
     let is_result = PathKind::of(folder) != PathKind::Folder
         || holds_defects(folder)
-        || [SCRIPT, names::COMPARISON, REPORT_PAGE].iter().any(|name| folder.join(name).is_file());
+        || [SCRIPT, names::COMPARISON].iter().any(|name| folder.join(name).is_file())
+        || has_page(folder, REPORT_PAGE, REPORT_MARK);
     files.retain(|file| !is_result || is_script(file));
     Ok(files)
 }
@@ -65,4 +66,20 @@ pub(crate) fn is_script(file: &Path) -> bool {
         .extension()
         .is_some_and(|it| ["smt2", "smt"].iter().any(|end| it.eq_ignore_ascii_case(end)))
         && !file.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"._"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_our_own_report_hides_the_files_beside_it() {
+        let folder = tempfile::tempdir().expect("a folder");
+        fs::write(folder.path().join("query.txt"), "(check-sat)").expect("a file");
+
+        for (page, count) in [("<p>A user's page", 2), (REPORT_MARK, 0)] {
+            fs::write(folder.path().join(REPORT_PAGE), page).expect("a file");
+            assert_eq!(files_below(folder.path()).expect("readable").len(), count, "{page}");
+        }
+    }
 }
