@@ -40,7 +40,8 @@ pub(super) fn time_figure(study: &Study, width: f64) -> Figure {
         title: "Where solver time went".into(),
         caption: "The solvers' CPU time goes into timing the target and the reference, and into \
                   observing the target's coverage and trace. A large part for the reference means \
-                  that many scripts are hard for both."
+                  that many scripts are hard for both. The time for examining slow scripts and for \
+                  learning their causes is left out."
             .to_owned(),
         drawing: if empty {
             Err("No solver time is recorded yet.".into())
