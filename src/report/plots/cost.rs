@@ -38,10 +38,10 @@ pub(super) fn time_figure(study: &Study, width: f64) -> Figure {
     Figure {
         name: "solver-time".into(),
         title: "Where solver time went".into(),
-        caption: "The solvers' CPU time goes into timing the target and the reference, and into \
-                  observing the target's coverage and trace. A large part for the reference means \
-                  that many scripts are hard for both. The time for examining slow scripts and for \
-                  learning their causes is left out."
+        caption: "The bars show the CPU time for timing the target and the reference and for \
+                  observing the target's coverage and trace, but not for examining slow scripts \
+                  or learning their causes. A large part for the reference means that many \
+                  scripts are hard for both."
             .to_owned(),
         drawing: if empty {
             Err("No solver time is recorded yet.".into())
