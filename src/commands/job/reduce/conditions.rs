@@ -7,7 +7,7 @@ use crate::defects::explain::{KeptCause, Sampler};
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::references::as_read;
-use crate::defects::reduce::property::{Condition, Judgement, Property, Rigour, Slow};
+use crate::defects::reduce::property::{Condition, Rigour, Slow};
 use msf_solvers::solver::provision::{Cache, installed_between, known_profiles};
 use msf_support::duration::format_duration;
 use msf_support::stderr::say;
@@ -51,7 +51,10 @@ impl Workshop<'_> {
         releases: &'a [InstalledProver],
     ) -> anyhow::Result<Vec<Condition<'a>>> {
         let Workshop { script, meter, interrupt, .. } = *self;
-        if slow.judge(script, Rigour::Look, interrupt)? != Judgement::Holds {
+
+        // Only the target decides, because one late run of the reference must not cost the cause.
+        let look = slow.judge_for(Rigour::Look, interrupt).run(target, script, slow.look())?;
+        if !look.has_run_out() {
             return Ok(Vec::new());
         }
 
