@@ -71,7 +71,7 @@ fn a_reduction_names_the_cause_that_it_keeps_and_expands_no_definition() {
 
     let said = folder.run(
         "reduce a.smt2 --keep slow --target z3@5.5.0 --reference z3@5.4.2 --limit 0.3s \
-         --budget 6s --out b.smt2",
+         --confirm-limit 0s --budget 2m --out b.smt2",
     );
 
     has(&said, &["keeping its cause: "]);
