@@ -145,7 +145,9 @@ fn parent_of(path: &Path) -> Option<&Path> {
 /// Whether a folder has our `page`. Every release has written `mark` into that, which tells it from
 /// a user's file of the same name.
 pub(crate) fn has_page(folder: &Path, page: &str, mark: &str) -> bool {
-    fs::read_to_string(folder.join(page)).is_ok_and(|text| text.contains(mark))
+    let page = folder.join(page);
+    // Reading a named pipe would wait forever.
+    page.is_file() && fs::read_to_string(page).is_ok_and(|text| text.contains(mark))
 }
 
 pub(crate) fn has_store(folder: &Path) -> bool {

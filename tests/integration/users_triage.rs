@@ -116,7 +116,7 @@ fn a_definition_that_hangs_after_the_answer_is_named_and_reduced() {
 
     let limit = users_limit_for("z3@5.5.0", &script);
     let mut issue = triage(limit);
-    // One noisy check keeps the spare assertion, and a longer limit leaves more room for noise.
+    // One noisy check can keep the spare assertion, so the triage gets a second attempt.
     if issue.contains("BitVec 7") {
         std::fs::remove_dir_all(folder.path("triaged")).expect("a folder");
         issue = triage(2 * limit);

@@ -53,8 +53,12 @@ impl Workshop<'_> {
         let Workshop { script, meter, interrupt, .. } = *self;
 
         // Only the target decides, because one late run of the reference must not cost the cause.
-        let look = slow.judge_for(Rigour::Look, interrupt).run(target, script, slow.look())?;
-        if !look.has_run_out() {
+        let runs_out = |rigour, limit| {
+            let run = slow.judge_for(rigour, interrupt).run(target, script, limit);
+            run.map(|it| it.has_run_out())
+        };
+        // A look may be starved, or answered only in a fork server.
+        if !runs_out(Rigour::Look, slow.look())? && !runs_out(Rigour::Input, slow.settings.limit)? {
             return Ok(Vec::new());
         }
 
