@@ -108,20 +108,14 @@ fn a_definition_that_hangs_after_the_answer_is_named_and_reduced() {
     );
     let folder = Folder::new(&script, &["boolector", "z3@5.5.0"]);
 
-    let triage = |limit| {
-        let options = format!("--limit {} --no-explain --out triaged", option(limit));
-        folder.run(&format!("triage a.smt2 --target boolector --reference z3@5.5.0 {options}"));
-        folder.read("triaged/clusters/001/issue.md")
-    };
-
-    let limit = users_limit_for("z3@5.5.0", &script);
-    let mut issue = triage(limit);
-    // One noisy check can keep the spare assertion, so the triage gets a second attempt.
-    if issue.contains("BitVec 7") {
-        std::fs::remove_dir_all(folder.path("triaged")).expect("a folder");
-        issue = triage(2 * limit);
-    }
-
+    // At a longer confirm limit, the target answers the reduced script, and the issue has a larger
+    // one.
+    let limit = limit("z3@5.5.0", &script);
+    folder.run(&format!(
+        "triage a.smt2 --target boolector --reference z3@5.5.0 --limit {limit} \
+         --confirm-limit {limit} --no-explain"
+    ));
+    let issue = folder.read("triaged/clusters/001/issue.md");
     has(&issue, &["does not finish the `define-fun` after its answer"]);
     assert!(!issue.contains("no answer") && !issue.contains("BitVec 7"), "{issue}");
     has(&folder.read("triaged/triage.md"), &["`rewrite_eq_exp`"]);
