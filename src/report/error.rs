@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::figure::export::ExportError;
+use super::figure::ExportError;
 use crate::experiments::ExperimentError;
 use crate::fuzzing::config::ConfigError;
 use msf_support::storage::RecordError;

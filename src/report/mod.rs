@@ -27,9 +27,9 @@ use crate::defects::reports::growth::GrowthReport;
 use crate::defects::results::REPORT_PAGE;
 use crate::experiments::tables::Choice;
 use figure::Figure;
-use figure::export::Picture;
 use figure::size::Size;
 use figure::svg::{self, Styles};
+use figure::{pdf, png};
 use msf_support::storage::file::unless_missing;
 use msf_support::storage::{RecordError, RunDirectory, write_atomically};
 use plots::Plots;
@@ -171,8 +171,6 @@ fn write_figure(figure: &Figure, folder: &Path, size: Size) -> Result<(), Report
     };
     let svg = svg::write(drawing, &figure.name, &figure.title, &figure.caption, Styles::Own);
     write_atomically(&path("svg"), svg.as_bytes())?;
-
-    let picture = Picture::of(&svg)?;
-    write_atomically(&path("png"), &picture.png()?)?;
-    Ok(write_atomically(&path("pdf"), &picture.pdf(size)?)?)
+    write_atomically(&path("png"), &png::write(drawing)?)?;
+    Ok(write_atomically(&path("pdf"), &pdf::write(drawing, size)?)?)
 }

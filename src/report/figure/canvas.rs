@@ -1,5 +1,5 @@
 //! A drawing in progress: `plotters` draws on it in tenths of figure units, and what it draws is
-//! kept as marks, which the writer of SVG reads. Places are in figure units, from the upper
+//! kept as marks, which SVG, PNG and PDF are written from. Places are in figure units, from the upper
 //! left corner.
 
 use std::cell::RefCell;
@@ -92,6 +92,24 @@ pub(crate) struct Drawing {
     pub height: f64,
     /// What is on it, in the order of drawing.
     pub marks: Vec<Mark>,
+}
+
+impl Drawing {
+    /// The marks, path by path. Lines of one look, one after the other, are one path; so are dots.
+    pub(super) fn groups(&self) -> impl Iterator<Item = &[Mark]> {
+        self.marks.chunk_by(is_one_path)
+    }
+}
+
+fn is_one_path(one: &Mark, other: &Mark) -> bool {
+    let same = match (&one.what, &other.what) {
+        (What::Line { width: one, .. }, What::Line { width: other, .. })
+        | (What::Disc { radius: one, .. }, What::Disc { radius: other, .. }) => one == other,
+        _ => false,
+    };
+    same && (one.ink, one.opacity) == (other.ink, other.opacity)
+        && one.title.is_empty()
+        && other.title.is_empty()
 }
 
 /// The backend of `plotters` that keeps what is drawn. Clones share it.

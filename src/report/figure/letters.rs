@@ -10,6 +10,8 @@ use super::canvas::STEPS;
 use super::chart::LETTER;
 
 pub(super) const FONT: &[u8] = epaint_default_fonts::UBUNTU_LIGHT;
+pub(super) static PARSED_FONT: LazyLock<FontRef<'static>> =
+    LazyLock::new(|| FontRef::try_from_slice(FONT).expect("our font is sound"));
 /// From one base line to the next, in figure units.
 pub(crate) const LINE_SPACING: f64 = 14.0;
 const NAME: &str = "Ubuntu";
@@ -35,9 +37,7 @@ pub(crate) fn text_width(text: &str) -> f64 {
 
 /// Whether the font has all letters of a text. A picture shows a box for any other.
 pub(crate) fn can_draw(text: &str) -> bool {
-    static PARSED: LazyLock<Option<FontRef<'static>>> =
-        LazyLock::new(|| FontRef::try_from_slice(FONT).ok());
-    PARSED.as_ref().is_some_and(|font| text.chars().all(|it| font.glyph_id(it).0 != 0))
+    text.chars().all(|it| PARSED_FONT.glyph_id(it).0 != 0)
 }
 
 /// Breaks a text into lines of at most this width, between words and after slashes.

@@ -2,16 +2,28 @@
 
 pub(crate) mod canvas;
 pub(crate) mod chart;
-pub(crate) mod export;
 pub(crate) mod letters;
 pub(crate) mod palette;
+pub(crate) mod pdf;
+pub(crate) mod png;
 pub(crate) mod scale;
+mod shapes;
 pub(crate) mod size;
 pub(crate) mod space;
 pub(crate) mod svg;
 
 pub(crate) use crate::experiments::tables::Table as Data;
 use canvas::Drawing;
+
+#[derive(Debug, thiserror::Error)]
+#[error("the plot cannot be drawn: {0}")]
+pub(crate) struct ExportError(String);
+
+impl ExportError {
+    fn new(cause: impl std::fmt::Display) -> Self {
+        ExportError(cause.to_string())
+    }
+}
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Figure {

@@ -49,12 +49,13 @@ pub(crate) fn write(
 
 /// The same as a part of a larger document.
 pub(in crate::report) fn render(
-    Drawing { width, height, marks }: &Drawing,
+    drawing: &Drawing,
     name: &str,
     title: &str,
     description: &str,
     styles: Styles,
 ) -> Markup {
+    let Drawing { width, height, .. } = drawing;
     let is_file = styles == Styles::Own;
     html! {
         svg viewBox={ "0 0 " (width) " " (height) } class="plot" role="img"
@@ -66,22 +67,10 @@ pub(in crate::report) fn render(
             title id={ (name) "-t" } { (title) }
             desc id={ (name) "-d" } { (description) }
             @if is_file { rect width=(width) height=(height) class="f-paper" {} }
-            // Lines of one look, one after the other, are one path; so are dots.
-            @for group in marks.chunk_by(is_one_path) { "\n" (render_group(group)) }
+            @for group in drawing.groups() { "\n" (render_group(group)) }
         }
         "\n"
     }
-}
-
-fn is_one_path(one: &Mark, other: &Mark) -> bool {
-    let same = match (&one.what, &other.what) {
-        (What::Line { width: one, .. }, What::Line { width: other, .. })
-        | (What::Disc { radius: one, .. }, What::Disc { radius: other, .. }) => one == other,
-        _ => false,
-    };
-    same && (one.ink, one.opacity) == (other.ink, other.opacity)
-        && one.title.is_empty()
-        && other.title.is_empty()
 }
 
 fn render_group(group: &[Mark]) -> Markup {

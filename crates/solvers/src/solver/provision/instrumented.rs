@@ -1,26 +1,27 @@
 //! Builds a Z3 instrumented for coverage from its source distribution, once per machine.
 //!
 //! Three stages, each of which is skipped when it is done: *configure* (download, unpack,
-//! `mk_make.py` or `CMake`, whichever the release has), *compile* (`make`, which continues where it
-//! was interrupted; about ten minutes on two cores), and *link*, which is ours, so that a runtime
-//! of our own can take the place of the compiler's; linking again when that runtime has changed
-//! takes seconds.
+//! `mk_make.py` or `CMake`, whichever the release has), *compile*, which continues where it was
+//! interrupted, and *link*. We link ourselves, so that a runtime of our own can take the place of
+//! the compiler's; linking again when that runtime has changed takes seconds.
 //!
-//! The recipe keeps what decides line counts (`-O1 --coverage`) and saves time elsewhere: a
-//! precompiled header of the standard library (a fifth of the CPU time; the `.gcno` files stay the
-//! same), no position-independent code (5%, and a faster start), no debug information.
+//! The flags that decide line counts are `-O1 --coverage`. Time is saved elsewhere: by unity units,
+//! precompiled headers, no position-independent code (5%, and a faster start) and no debug
+//! information.
 
 mod cmake;
 mod header;
 mod makefile;
+mod units;
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use self::header::Header;
+use self::units::{OBJECTS, Sources};
 use super::archive::{self, PackageKind, hash_text};
 use super::c_source::{CSource, RUNTIME};
 use super::compiler::{self, Compiler};
@@ -30,10 +31,19 @@ use super::{Cache, ProvisionError, Setup, pypi, tool};
 use crate::solver::process::{Command, Scratch};
 use crate::solver::profile::{CounterSource, Profile};
 
-/// Changes whenever the recipe does, so that old builds are made anew.
-const RECIPE: &str = "1: -O1 --coverage -g0, precompiled standard headers, -no-pie";
-/// Object files this much older than the newest were complete when a build was killed.
-const UNSURE: Duration = Duration::from_secs(10);
+/// The recipe that compiles many sources as one unit.
+const UNITY: &str = "2: -O1 --coverage -g0, unity units, precompiled common headers, -no-pie";
+/// The recipe that compiles each source alone. GCC inlines less then, so its lines differ a little,
+/// and a run that has counted them goes on only with them.
+const SEPARATE: &str = "1: -O1 --coverage -g0, precompiled standard headers, -no-pie";
+/// The variable by which users choose between the two.
+const VARIABLE: &str = "MULSTRINGFUZZ_UNITY";
+
+/// The recipe that the user asks for.
+fn chosen_recipe() -> Option<&'static str> {
+    let value = std::env::var_os(VARIABLE).filter(|it| !it.is_empty())?;
+    Some(if value == "0" { SEPARATE } else { UNITY })
+}
 
 /// What makes Z3's makefiles.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,14 +63,6 @@ impl Generator {
             () if is_there("scripts/mk_make.py") => Some(Generator::MkMake),
             () if is_there("CMakeLists.txt") => Some(Generator::CMake),
             () => None,
-        }
-    }
-
-    /// The object or source that make says is being compiled, in a line that it prints.
-    fn compiled(self, line: &str) -> Option<&str> {
-        match self {
-            Generator::MkMake => line.starts_with("src/").then_some(line),
-            Generator::CMake => cmake::compiled(line),
         }
     }
 }
@@ -124,7 +126,11 @@ pub(super) fn provide(
     let shares =
         profile.instrumented.as_ref().is_none_or(|it| it.counters == CounterSource::SharedMemory);
     let wanted = hash_text(&RUNTIME.whole_text());
-    let earlier = Build::load(&folder).filter(|build| build.state.recipe == RECIPE);
+    // A finished build stays, whichever recipe made it: stored runs need its lines.
+    let earlier = Build::load(&folder).filter(|Build { state, .. }| match chosen_recipe() {
+        Some(recipe) => state.recipe == recipe,
+        None => state.compiled || state.recipe == UNITY,
+    });
     // A build outlives the machine's default compiler, unless the user asks for another.
     let chosen = Compiler::chosen(setup.interrupt)?;
     if let (None, Some(name)) = (&chosen, compiler::chosen()) {
@@ -151,9 +157,9 @@ pub(super) fn provide(
     };
     if !build.state.compiled {
         build.compile(setup, &purpose, &compiler)?;
+        build.clean()?;
         build.state.compiled = true;
         build.save()?;
-        build.clean()?;
     }
     build.link(setup, &compiler, shares.then_some(RUNTIME), profile)?;
     if shares {
@@ -174,7 +180,7 @@ impl Build {
         record::write_json(&self.folder.join("state.json"), &self.state)
     }
 
-    /// The folder in which Z3's makefile works. It must stay where it was when compiling began: the
+    /// The folder in which the compiler works. It must stay where it was when compiling began: the
     /// objects name it.
     fn work(&self) -> PathBuf {
         self.folder.join("core/build")
@@ -218,7 +224,7 @@ impl Build {
         setup.cache.make("builds")?;
         fs::rename(&inner, folder).map_err(ProvisionError::files(folder))?;
         let state = State {
-            recipe: RECIPE.to_owned(),
+            recipe: chosen_recipe().unwrap_or(UNITY).to_owned(),
             compiler: compiler.banner.clone(),
             compiler_path: compiler.path.display().to_string(),
             package_sha256: download.sha256.clone(),
@@ -230,10 +236,12 @@ impl Build {
         let (core, work) = (folder.join("core"), build.work());
         match generator {
             Generator::MkMake => {
-                makefile::configure(setup, compiler, &core, &work, &folder.join("compat"))?;
+                makefile::configure(setup, compiler, &core, &folder.join("compat"))?;
             }
             Generator::CMake => cmake::configure(setup, compiler, &core, &work)?,
         }
+        header::guard_all(&core)?;
+        header::write(&work, &core.join("src"))?;
         build.save()?;
         Ok(build)
     }
@@ -245,84 +253,35 @@ impl Build {
         purpose: &str,
         compiler: &Compiler,
     ) -> Result<(), ProvisionError> {
-        self.drop_unsure();
-        let make = tool::find("make", purpose)?;
-        let flags = match self.state.generator {
-            Generator::MkMake => makefile::flags(&self.work())?,
-            Generator::CMake => cmake::flags(&self.work())?,
+        let work = self.work();
+        let (flags, mut files) = match self.state.generator {
+            Generator::MkMake => (makefile::flags(&work)?, makefile::sources(&work)?),
+            Generator::CMake => (cmake::flags(&work)?, cmake::sources(&work)?),
         };
-        header::precompile(setup, purpose, compiler, &self.work(), &flags)?;
-        let inputs = self.link_inputs()?;
-        let generator = self.state.generator;
-        let targets = match generator {
-            Generator::MkMake => inputs.clone(),
-            Generator::CMake => vec![cmake::TARGET.to_owned()],
-        };
-        let command =
-            || Command::new(&make).args(targets.iter().map(String::as_str)).in_folder(self.work());
-        let planned = match generator {
-            Generator::MkMake => {
-                // What make would do: one line to echo per source.
-                let plan = tool::succeed(command().arg("--dry-run"), purpose, setup.interrupt)?;
-                String::from_utf8_lossy(&plan.stdout)
-                    .lines()
-                    .filter(|line| line.starts_with("echo src/"))
-                    .count()
-            }
-            Generator::CMake => {
-                inputs.iter().filter(|input| !self.work().join(input).exists()).count()
-            }
-        };
-        tool::compile(setup, command(), purpose, planned, move |line| generator.compiled(line))
+        // Z3 lists them in the file system's order. Ours gives every machine the same units, and
+        // so the same lines.
+        files.sort_by(|a, b| (a.parent(), a).cmp(&(b.parent(), b)));
+
+        let sources = Sources { compiler, work: &work, flags: &flags, files: &files };
+        let shared = (self.state.recipe == UNITY).then_some(Header::Common);
+        shared.unwrap_or(Header::Standard).precompile(setup, purpose, &sources)?;
+        sources.compile(setup, purpose, shared)
     }
 
-    /// The objects and archives of the `z3` executable, in the order in which they are linked.
-    fn link_inputs(&self) -> Result<Vec<String>, ProvisionError> {
-        match self.state.generator {
-            Generator::MkMake => makefile::link_inputs(&self.work()),
-            Generator::CMake => cmake::link_inputs(&self.work()),
-        }
-    }
-
-    /// Removes objects and archives that a killed compiler may have left incomplete: those written
-    /// last.
-    fn drop_unsure(&self) {
-        let modified = |file: &PathBuf| file.metadata().and_then(|data| data.modified()).ok();
-        let objects: Vec<_> = record::files(&self.work())
-            .into_iter()
-            .filter(|file| has_extension(file, &["o", "a"]))
-            .collect();
-        let Some(newest) = objects.iter().filter_map(modified).max() else { return };
-        for file in &objects {
-            if modified(file)
-                .is_some_and(|time| newest.duration_since(time).unwrap_or_default() < UNSURE)
-            {
-                fs::remove_file(file).ok();
-            }
-        }
-    }
-
-    /// Removes what neither linking nor coverage needs: objects that are in archives, make's
-    /// stamps, the header.
+    /// Removes the precompiled header, and all objects and notes that are not the program's.
     fn clean(&self) -> Result<(), ProvisionError> {
-        // CMake names objects by way of `..`, so only resolved paths can be compared.
-        let resolved = |path: &Path| path.canonicalize().ok();
-        let inputs: Vec<_> =
-            self.link_inputs()?.iter().map(|input| resolved(&self.work().join(input))).collect();
-        for file in record::files(&self.work()) {
-            let stamp = has_extension(&file, &["node", "gch"])
-                || file.to_string_lossy().ends_with("-pch.gcno");
-            // What CMake's makefiles linked with the compiler's own runtime would be taken for
-            // ours.
-            let linked = file == self.work().join("z3");
-            if stamp
-                || linked
-                || (has_extension(&file, &["o"]) && !inputs.contains(&resolved(&file)))
-            {
-                fs::remove_file(&file).map_err(ProvisionError::files(&file))?;
-            }
-        }
-        Ok(())
+        let mut files = record::files(&self.work());
+        files.retain(|it| has_extension(it, &["gch", "gcno", "o", "a"]));
+        files.retain(|it| !it.starts_with(self.work().join(OBJECTS)));
+        files.iter().try_for_each(|it| fs::remove_file(it).map_err(ProvisionError::files(it)))
+    }
+
+    /// All objects of the build, and then all its archives.
+    fn link_inputs(&self) -> Vec<PathBuf> {
+        let mut files = record::files(&self.work());
+        files.retain(|it| has_extension(it, &["o", "a"]));
+        files.sort_by_key(|it| (has_extension(it, &["a"]), it.clone()));
+        files
     }
 
     /// Links the profile's executable with `runtime` before the compiler's coverage runtime, lays
@@ -347,7 +306,9 @@ impl Build {
         let command = Command::new(&compiler.path)
             .args(["-no-pie", "-o"])
             .arg(&new)
-            .args(self.link_inputs()?)
+            .arg("-Wl,--start-group")
+            .args(self.link_inputs())
+            .arg("-Wl,--end-group")
             .args(extra)
             .args(["-lpthread", "--coverage"])
             .in_folder(self.work());
@@ -392,24 +353,5 @@ mod tests {
                 && !state(true).admits(&gcc(15))
                 && !state(false).admits(&gcc(12))
         );
-    }
-
-    #[test]
-    fn cleaning_keeps_every_object_that_cmake_links() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let state = State { generator: Generator::CMake, ..State::default() };
-        let build = Build { folder: folder.path().to_owned(), state };
-        let files = [
-            "src/shell/CMakeFiles/shell.dir/objects1.rsp",
-            "src/util/linked.o",
-            "src/util/spare.o",
-        ];
-        let files = files.map(|name| build.work().join(name));
-        for file in &files {
-            fs::create_dir_all(file.parent().expect("a folder")).expect("room");
-            fs::write(file, "../util/linked.o").expect("room");
-        }
-        build.clean().expect("cleaned");
-        assert_eq!(files.map(|file| file.exists()), [true, true, false]);
     }
 }

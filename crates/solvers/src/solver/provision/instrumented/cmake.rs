@@ -1,20 +1,19 @@
 //! Z3's build by `CMake`, for source distributions that have no makefile generator of their own.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use super::super::compiler::Compiler;
 use super::super::pypi;
-use super::super::{ProvisionError, Setup, record, tool};
-use super::{has_extension, header};
+use super::super::{ProvisionError, Setup, tool};
 use crate::solver::process::Command;
 
 /// The release of `CMake`'s Python package that configures; it is fetched so that nothing need be
 /// installed.
 const CMAKE_RELEASE: &str = "4.4.5";
-/// The target that is the command `z3`, and the folder of its objects in the build.
-pub(super) const TARGET: &str = "shell";
+/// The folder, in the build, of the command `z3`.
 const SHELL: &str = "src/shell";
 
 /// The folder, in the build, of what the compiler's library may lack.
@@ -48,8 +47,7 @@ template <class... Arguments> string format(string_view pattern, const Arguments
 #endif
 ";
 
-/// Configures the source in `core` to be built in `work`, without position-independent code and
-/// with the standard headers included first in every source.
+/// Configures the source in `core` to be built in `work`, and generates the sources that it lacks.
 pub(super) fn configure(
     setup: &Setup<'_>,
     compiler: &Compiler,
@@ -58,7 +56,6 @@ pub(super) fn configure(
 ) -> Result<(), ProvisionError> {
     let purpose = "configure Z3";
     fs::create_dir_all(work).map_err(ProvisionError::files(work))?;
-    header::write(work)?;
     let cmake = pypi::unpacked(setup, "cmake", CMAKE_RELEASE, false)?.join("cmake/data/bin/cmake");
     // Python's archives come without the right to execute.
     fs::set_permissions(&cmake, fs::Permissions::from_mode(0o755))
@@ -67,12 +64,9 @@ pub(super) fn configure(
     fs::create_dir_all(&compat)
         .and_then(|()| fs::write(compat.join("format"), FORMAT))
         .map_err(ProvisionError::files(&compat))?;
-    let (lenient, header) = (compiler.lenient_flags(), header::path(work));
-    let flags = format!(
-        "--coverage -g0 -fno-pie{lenient} -isystem {} -include {}",
-        compat.display(),
-        header.display()
-    );
+    let lenient = compiler.lenient_flags();
+    let flags = format!("--coverage -g0 -fno-pie{lenient} -isystem {}", compat.display());
+    let make = tool::find("make", purpose)?;
     let define = |name: &str, value: &dyn std::fmt::Display| format!("-D{name}={value}");
     let mut command = Command::new(cmake)
         .arg("-S")
@@ -80,7 +74,7 @@ pub(super) fn configure(
         .arg("-B")
         .arg(work)
         .args(["-G", "Unix Makefiles"])
-        .arg(define("CMAKE_MAKE_PROGRAM", &tool::find("make", purpose)?.display()))
+        .arg(define("CMAKE_MAKE_PROGRAM", &make.display()))
         .arg(define("CMAKE_CXX_COMPILER", &compiler.path.display()))
         .arg(define("CMAKE_CXX_FLAGS", &flags))
         .args([
@@ -98,57 +92,58 @@ pub(super) fn configure(
         command = command.arg(define(off, &"OFF"));
     }
     tool::succeed(command, purpose, setup.interrupt)?;
-    for file in flag_files(work) {
-        let text = fs::read_to_string(&file).map_err(ProvisionError::files(&file))?;
-        fs::write(&file, adapt(&text)).map_err(ProvisionError::files(&file))?;
+
+    // A component's target `depend` generates its files, and compiles nothing.
+    let mut done = BTreeSet::new();
+    for (component, _) in list_objects(work)?.iter().filter_map(|it| it.split_once(".dir/")) {
+        if done.insert(component) {
+            let command = Command::new(&make)
+                .arg(format!("--file={component}.dir/build.make"))
+                .arg(format!("{component}.dir/depend"))
+                .in_folder(work);
+            tool::succeed(command, purpose, setup.interrupt)?;
+        }
     }
     Ok(())
 }
 
-/// The files in which `CMake`'s makefiles keep the flags of their objects.
-fn flag_files(work: &Path) -> impl Iterator<Item = PathBuf> {
-    record::files(&work.join("src"))
-        .into_iter()
-        .filter(|file| file.file_name().is_some_and(|name| name == "flags.make"))
-}
-
-/// A file of flags without position-independent code, which Z3's targets ask for whatever the
-/// options say.
-fn adapt(flags: &str) -> String {
-    let kept = |line: &str| {
-        line.split(' ')
-            .filter(|flag| !matches!(*flag, "-fPIC" | "-fPIE"))
-            .collect::<Vec<_>>()
-            .join(" ")
-    };
-    flags.lines().map(|line| kept(line) + "\n").collect()
-}
-
-/// What the compiler is called with for the sources of `z3`.
-pub(super) fn flags(work: &Path) -> Result<String, ProvisionError> {
-    let path = work.join(SHELL).join("CMakeFiles/shell.dir/flags.make");
-    let text = fs::read_to_string(&path).map_err(ProvisionError::files(&path))?;
+/// What the compiler is called with for the sources of `z3`. Z3's targets ask for
+/// position-independent code whatever the options say.
+pub(super) fn flags(work: &Path) -> Result<Vec<String>, ProvisionError> {
+    let text = read_of_shell(work, "flags.make")?;
     let values = text.lines().filter_map(|line| line.strip_prefix("CXX_")?.split_once(" = "));
-    Ok(values.map(|(_, value)| value).collect::<Vec<_>>().join(" "))
+    let flags = values.flat_map(|(_, value)| shlex::Shlex::new(value));
+    Ok(flags.filter(|flag| flag != "-fPIC" && flag != "-fPIE").collect())
 }
 
-/// The objects of `z3`, relative to the build's folder, in the order in which they are linked.
-pub(super) fn link_inputs(work: &Path) -> Result<Vec<String>, ProvisionError> {
-    let path = work.join(SHELL).join("CMakeFiles/shell.dir/objects1.rsp");
-    let text = fs::read_to_string(&path).map_err(ProvisionError::files(&path))?;
-    Ok(inputs(&text))
+/// The sources of `z3`, as seen from `work`. A generated one lies there, and any other above it.
+pub(super) fn sources(work: &Path) -> Result<Vec<PathBuf>, ProvisionError> {
+    let locate = |source: PathBuf| {
+        if work.join(&source).is_file() { source } else { Path::new("..").join(source) }
+    };
+    Ok(list_objects(work)?.iter().filter_map(|it| source_of(it)).map(locate).collect())
 }
 
-/// The objects and archives that a response file names as seen from [`SHELL`].
-fn inputs(response: &str) -> Vec<String> {
-    let files =
-        response.split_whitespace().filter(|word| has_extension(Path::new(word), &["o", "a"]));
-    files.map(|file| format!("{SHELL}/{file}")).collect()
+/// The objects that `CMake` would link into `z3`, as seen from `work`.
+fn list_objects(work: &Path) -> Result<Vec<String>, ProvisionError> {
+    let in_work = |object: &str| match object.strip_prefix("../") {
+        Some(other) => format!("src/{other}"),
+        None => format!("{SHELL}/{object}"),
+    };
+    let response = read_of_shell(work, "objects1.rsp")?;
+    Ok(response.split_whitespace().filter(|it| it.contains(".dir/")).map(in_work).collect())
 }
 
-/// The source that a line of `CMake`'s makefiles says is being compiled.
-pub(super) fn compiled(line: &str) -> Option<&str> {
-    line.split_once("Building CXX object ").map(|(_, name)| name.trim())
+/// `src/util/mpf.cpp` of `src/util/CMakeFiles/util.dir/mpf.cpp.o`.
+fn source_of(object: &str) -> Option<PathBuf> {
+    let (folder, rest) = object.split_once("/CMakeFiles/")?;
+    let (_, name) = rest.strip_suffix(".o")?.split_once(".dir/")?;
+    Some(Path::new(folder).join(name.replace("__/", "../")))
+}
+
+fn read_of_shell(work: &Path, name: &str) -> Result<String, ProvisionError> {
+    let path = work.join(SHELL).join("CMakeFiles/shell.dir").join(name);
+    fs::read_to_string(&path).map_err(ProvisionError::files(&path))
 }
 
 #[cfg(test)]
@@ -156,27 +151,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn flags_lose_position_independence_alone() {
-        let text = "# made\nCXX_DEFINES = -D_A\n\nCXX_FLAGS = -O1 -std=gnu++20 -fPIC -Wall\n";
-        assert_eq!(
-            adapt(text),
-            "# made\nCXX_DEFINES = -D_A\n\nCXX_FLAGS = -O1 -std=gnu++20 -Wall\n"
-        );
-    }
+    fn flags_and_sources_are_read_from_cmakes_files() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let work = folder.path();
+        let shell = work.join("src/shell/CMakeFiles/shell.dir");
+        fs::create_dir_all(&shell).expect("room");
+        let write = |path: PathBuf, text: &str| fs::write(path, text).expect("room");
 
-    #[test]
-    fn what_is_linked_and_what_is_compiled_is_read_from_cmakes_files() {
-        let response =
-            "CMakeFiles/shell.dir/main.cpp.o ../util/CMakeFiles/util.dir/mpf.cpp.o -lpthread\n";
-        assert_eq!(
-            inputs(response),
-            [
-                "src/shell/CMakeFiles/shell.dir/main.cpp.o",
-                "src/shell/../util/CMakeFiles/util.dir/mpf.cpp.o"
-            ]
+        write(
+            shell.join("flags.make"),
+            "# made\nCXX_DEFINES = -D_A\n\nCXX_FLAGS = -O1 -fPIC -Wall\n",
         );
-        let line = "[  3%] Building CXX object src/util/CMakeFiles/util.dir/mpf.cpp.o";
-        assert_eq!(compiled(line), Some("src/util/CMakeFiles/util.dir/mpf.cpp.o"));
-        assert_eq!(compiled("[100%] Built target util"), None);
+        assert_eq!(flags(work).expect("flags"), ["-D_A", "-O1", "-Wall"]);
+
+        write(work.join("src/shell/made.cpp"), "");
+        write(
+            shell.join("objects1.rsp"),
+            "CMakeFiles/shell.dir/made.cpp.o ../util/CMakeFiles/util.dir/mpf.cpp.o -lpthread\n",
+        );
+        let expected = ["src/shell/made.cpp", "../src/util/mpf.cpp"].map(PathBuf::from);
+        assert_eq!(sources(work).expect("sources"), expected);
     }
 }

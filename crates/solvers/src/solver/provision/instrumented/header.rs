@@ -1,10 +1,12 @@
-//! The standard headers, compiled once for all of Z3's sources: a fifth of the CPU time of a build.
+//! The headers that all of Z3's units begin with, compiled once.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::io::Write;
+use std::path::Path;
 
-use super::super::compiler::Compiler;
-use super::super::{ProvisionError, Setup, tool};
+use super::super::{ProvisionError, Setup, record, tool};
+use super::has_extension;
+use super::units::Sources;
 use crate::solver::process::Command;
 
 /// The standard headers that most of Z3's sources include, and `<cstdint>`, which older ones forget
@@ -30,46 +32,78 @@ const STANDARD_HEADERS: &str = "#include <algorithm>
 #include <vector>
 ";
 
-/// The header of a build whose makefile works in `work`; every source includes it first.
-pub(super) fn path(work: &Path) -> PathBuf {
-    work.join("standard.h")
+/// With all that they include, these are the headers that a fifth or more of Z3's sources need.
+const Z3_HEADERS: [&str; 6] = [
+    "ast/ast.h",
+    "ast/ast_pp.h",
+    "ast/rewriter/rewriter.h",
+    "model/model.h",
+    "tactic/tactic.h",
+    "solver/solver.h",
+];
+const GUARD: &str = "#pragma once";
+
+/// What a unit includes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Header {
+    /// The standard library's headers.
+    Standard,
+    /// Those, and Z3's own common ones.
+    Common,
 }
 
-/// Writes the header, before the objects' flags name it.
-pub(super) fn write(work: &Path) -> Result<(), ProvisionError> {
-    fs::write(path(work), STANDARD_HEADERS).map_err(ProvisionError::files(&path(work)))
-}
-
-/// Compiles it once, with the flags of all objects.
-///
-/// # Errors
-/// When there is no compiler, or it refuses.
-pub(super) fn precompile(
-    setup: &Setup<'_>,
-    purpose: &str,
-    compiler: &Compiler,
-    work: &Path,
-    flags: &str,
-) -> Result<(), ProvisionError> {
-    let header = path(work);
-    let target = header.with_extension("h.gch");
-    if target.exists() {
-        return Ok(());
+impl Header {
+    /// Its file, in the compiler's working folder.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Header::Standard => "standard.h",
+            Header::Common => "common.h",
+        }
     }
-    // Without the `-include` of the header itself.
-    let own = header.display().to_string();
-    let flags = flags
-        .split_whitespace()
-        .filter(|flag| !["-c", "-include", &own].contains(flag))
-        .map(str::to_owned);
-    let new = work.join("standard.new");
-    let command = Command::new(&compiler.path)
-        .args(flags)
-        .args(["-x", "c++-header"])
-        .arg(&header)
-        .arg("-o")
-        .arg(&new)
-        .in_folder(work);
-    tool::succeed(command, purpose, setup.interrupt)?;
-    fs::rename(&new, &target).map_err(ProvisionError::files(&target))
+
+    /// Compiles it with the flags of the sources, unless that is done.
+    pub(super) fn precompile(
+        self,
+        setup: &Setup<'_>,
+        purpose: &str,
+        sources: &Sources<'_>,
+    ) -> Result<(), ProvisionError> {
+        let target = sources.work.join(self.name()).with_added_extension("gch");
+        if target.exists() {
+            return Ok(());
+        }
+
+        let unfinished = sources.work.join("header.unfinished");
+        let command = Command::new(&sources.compiler.path)
+            .args(sources.flags.iter().map(String::as_str))
+            .args(["-w", "-x", "c++-header", self.name(), "-o"])
+            .arg(&unfinished)
+            .in_folder(sources.work);
+        tool::succeed(command, purpose, setup.interrupt)?;
+        fs::rename(&unfinished, &target).map_err(ProvisionError::files(&target))
+    }
+}
+
+/// Writes both headers into `work`, for the sources in `source`.
+pub(super) fn write(work: &Path, source: &Path) -> Result<(), ProvisionError> {
+    let own = Z3_HEADERS.into_iter().filter(|name| source.join(name).is_file());
+    let own: Vec<String> = own.map(|name| format!("#include \"{name}\"\n")).collect();
+
+    record::write_whole(&work.join(Header::Standard.name()), STANDARD_HEADERS)?;
+    let common = format!("{STANDARD_HEADERS}{}", own.concat());
+    record::write_whole(&work.join(Header::Common.name()), &common)
+}
+
+/// Lets the sources of one unit include the same header. Z3 guards none that a single source
+/// includes only once, such as `rewriter_def.h`. The guard comes last, so no line moves.
+pub(super) fn guard_all(folder: &Path) -> Result<(), ProvisionError> {
+    let guard = |path: &Path| {
+        if String::from_utf8_lossy(&fs::read(path)?).contains(GUARD) {
+            return Ok(());
+        }
+        writeln!(fs::File::options().append(true).open(path)?, "\n{GUARD}")
+    };
+
+    let mut headers = record::files(folder).into_iter().filter(|it| has_extension(it, &["h"]));
+    headers.try_for_each(|path| guard(&path).map_err(ProvisionError::files(&path)))
 }

@@ -1,13 +1,13 @@
-//! Z3's build by `mk_make.py`: its configuration, and its makefile as far as our build reads and
-//! changes it.
+//! Z3's build by `mk_make.py`: its configuration, and the flags and sources that its makefile
+//! names.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
 use super::super::compiler::Compiler;
 use super::super::{ProvisionError, Setup, tool};
-use super::header;
 use crate::solver::process::Command;
 
 /// The configuration, in the folder of the build.
@@ -21,8 +21,8 @@ def get_python_lib(plat_specific=0, standard_lib=0, prefix=None): return \
 def get_python_version(): return '.'.join(platform.python_version_tuple()[:2])
 ";
 
-/// Configures the source in `core` to be built in `work`, its `build` folder, and adapts the flags.
-/// `compat` becomes the folder of what Python lacks.
+/// Configures the source in `core` to be built in its folder `build`, and generates the sources
+/// that it lacks. `compat` becomes the folder of what Python lacks.
 ///
 /// # Errors
 /// When there is no Python, or Z3's script fails.
@@ -30,7 +30,6 @@ pub(super) fn configure(
     setup: &Setup<'_>,
     compiler: &Compiler,
     core: &Path,
-    work: &Path,
     compat: &Path,
 ) -> Result<(), ProvisionError> {
     let distutils = compat.join("distutils");
@@ -48,28 +47,25 @@ pub(super) fn configure(
         .env("CC", &compiler.path)
         .env("CXXFLAGS", format!("--coverage -g0{}", compiler.lenient_flags()))
         .env("LDFLAGS", "--coverage");
-    tool::succeed(command, "configure Z3", setup.interrupt)?;
-    header::write(work)?;
-    write(work.join(CONFIG), &adapt(&read(work, CONFIG)?, &header::path(work)))
+    tool::succeed(command, "configure Z3", setup.interrupt).map(drop)
 }
 
 /// What the compiler is called with for the sources of `z3`.
-pub(super) fn flags(work: &Path) -> Result<String, ProvisionError> {
-    Ok(variable(&read(work, CONFIG)?, "CXXFLAGS").to_owned())
+pub(super) fn flags(work: &Path) -> Result<Vec<String>, ProvisionError> {
+    Ok(adapt(variable(&read(work, CONFIG)?, "CXXFLAGS")))
 }
 
-/// The objects and archives of `z3`, relative to the build's folder, in the order in which they are
-/// linked.
+/// The sources of `z3`, as seen from `work`.
 ///
 /// # Errors
 /// When the makefile cannot be read, or has no rule for `z3`.
-pub(super) fn link_inputs(work: &Path) -> Result<Vec<String>, ProvisionError> {
-    let inputs = inputs(&read(work, MAKEFILE)?);
-    if inputs.is_empty() {
+pub(super) fn sources(work: &Path) -> Result<Vec<PathBuf>, ProvisionError> {
+    let sources = list_sources(&read(work, MAKEFILE)?);
+    if sources.is_empty() {
         let source = io::Error::new(io::ErrorKind::InvalidData, "no rule for the z3 executable");
         return Err(ProvisionError::files(&work.join(MAKEFILE))(source));
     }
-    Ok(inputs)
+    Ok(sources)
 }
 
 /// The text of a file of the build's folder.
@@ -78,35 +74,22 @@ fn read(work: &Path, file: &str) -> Result<String, ProvisionError> {
     fs::read_to_string(&path).map_err(ProvisionError::files(&path))
 }
 
-/// Z3's `config.mk` with our flags: optimised as little as the counts allow, not
-/// position-independent, with the standard headers included first.
-fn adapt(config: &str, header: &Path) -> String {
-    let adapted = config.lines().map(|line| {
-        if line.starts_with("CXXFLAGS=") || line.starts_with("CFLAGS=") {
-            let flags: Vec<_> = line
-                .split(' ')
-                .filter(|flag| *flag != "-fPIC")
-                .map(|flag| if matches!(flag, "-O2" | "-O3") { "-O1" } else { flag })
-                .collect();
-            let flags = flags.join(" ");
-            // The C flags serve nothing that we build.
-            if line.starts_with("CXX") {
-                format!("{flags} -fno-pie -include {}\n", header.display())
-            } else {
-                format!("{flags}\n")
-            }
-        } else {
-            format!("{line}\n")
-        }
-    });
-    adapted.collect()
+/// Z3's flags, but optimised as little as the counts allow, and not position-independent.
+fn adapt(flags: &str) -> Vec<String> {
+    let kept = flags.split_whitespace().filter(|it| !["-c", "-fPIC", "-O2", "-O3"].contains(it));
+    kept.chain(["-O1", "-fno-pie", "-I../src"]).map(str::to_owned).collect()
 }
 
-/// The prerequisites of the `z3` rule in Z3's makefile.
-fn inputs(makefile: &str) -> Vec<String> {
-    let rule = makefile.lines().find_map(|line| line.strip_prefix("z3$(EXE_EXT):"));
-    let inputs = rule.unwrap_or_default().split_whitespace();
-    inputs.map(|input| input.replace("$(OBJ_EXT)", ".o").replace("$(LIB_EXT)", ".a")).collect()
+/// The sources that the rule for `z3` leads to, through its archives and objects.
+fn list_sources(makefile: &str) -> Vec<PathBuf> {
+    let rules: BTreeMap<&str, &str> =
+        makefile.lines().filter_map(|it| it.split_once(':')).collect();
+    let needs = |target: &str| rules.get(target).copied().unwrap_or_default().split_whitespace();
+
+    let objects = needs("z3$(EXE_EXT)").flat_map(|input| {
+        if input.ends_with("$(LIB_EXT)") { needs(input).collect() } else { vec![input] }
+    });
+    objects.filter_map(|object| needs(object).next()).map(PathBuf::from).collect()
 }
 
 /// The value of a variable; empty if it is not set.
@@ -121,11 +104,10 @@ mod tests {
 
     #[test]
     fn the_flags_of_z3s_configuration_are_adapted() {
-        let config = "CXX=g++\nCXXFLAGS= -DNDEBUG --coverage -g0 -c -O3 -D_LINUX_ -fPIC\nAR=ar\n";
-        let expected = "CXX=g++\n\
-                        CXXFLAGS= -DNDEBUG --coverage -g0 -c -O1 -D_LINUX_ -fno-pie -include \
-                        /b/standard.h\nAR=ar\n";
-        assert_eq!(adapt(config, Path::new("/b/standard.h")), expected);
+        assert_eq!(
+            adapt("-DNDEBUG --coverage -g0 -c -O3 -D_LINUX_ -fPIC").join(" "),
+            "-DNDEBUG --coverage -g0 -D_LINUX_ -O1 -fno-pie -I../src"
+        );
     }
 
     #[test]
@@ -135,10 +117,15 @@ mod tests {
     }
 
     #[test]
-    fn the_inputs_of_the_link_come_from_the_makefiles_rule() {
-        let makefile = "all: x\nz3$(EXE_EXT): shell/main$(OBJ_EXT) api/api$(LIB_EXT)\n\t@$(LINK)\n\
-                        z3_tptp$(EXE_EXT): y\n";
-        assert_eq!(inputs(makefile), ["shell/main.o", "api/api.a"]);
-        assert!(inputs("").is_empty());
+    fn the_sources_are_those_that_the_executable_is_made_of() {
+        let makefile = "z3$(EXE_EXT): main$(OBJ_EXT) api$(LIB_EXT)\n\t@$(LINK)\n\
+                        main$(OBJ_EXT): ../src/main.cpp util.h.node\n\
+                        api$(LIB_EXT): log$(OBJ_EXT)\nlog$(OBJ_EXT): ../src/log.cpp\n\
+                        test$(OBJ_EXT): ../src/test.cpp\n";
+        assert_eq!(
+            list_sources(makefile),
+            ["../src/main.cpp", "../src/log.cpp"].map(PathBuf::from)
+        );
+        assert!(list_sources("").is_empty());
     }
 }
