@@ -16,7 +16,7 @@ if [ $# -eq 0 ]; then
     cd_project
     MULSTRINGFUZZ_COMPARE_ALL=1
     export MULSTRINGFUZZ_COMPARE_ALL
-    exec cargo test --quiet --test integration a_real_run_counts -- --nocapture
+    exec cargo test --quiet --test integration a_real_run_counts -- --include-ignored --nocapture
 fi
 if [ $# -lt 2 ]; then
     sed -n '2,13s/^# \{0,1\}//p' "$0" >&2
@@ -27,4 +27,4 @@ shift
 MULSTRINGFUZZ_GCOV_COMMAND="$*"
 export MULSTRINGFUZZ_GCOV_BUILD MULSTRINGFUZZ_GCOV_COMMAND
 cd_project
-exec cargo test --quiet --test integration a_real_build -- --nocapture
+exec cargo test --quiet --test integration a_real_build -- --include-ignored --nocapture

@@ -42,19 +42,20 @@ mkdir -p runs
 
 step "1 of 5: compiling mulstringfuzz"
 log=$name.build.log
-in_background "$log" cargo build --locked --profile quickstart
+# The runs are shorter than any optimisation. The tests use the same builds of the dependencies.
+in_background "$log" cargo build --locked --config=profile.dev.{incremental,debug-assertions,overflow-checks}=false
 follow "$background" "$log" || { tail -n 30 "$log" >&2 && exit 3; }
 rm "$log"
-program=${CARGO_TARGET_DIR:-target}/quickstart/mulstringfuzz
+program=${CARGO_TARGET_DIR:-target}/debug/mulstringfuzz
 
 # A file, so that the user's options override these.
 settings=$name.toml
-printf 'target = "z3str3"\nreference = "cvc4"\nbudget = "3m"\n' >"$settings"
+printf 'target = "z3str3"\nreference = "cvc4"\nbudget = "45s"\n' >"$settings"
 
 step "2 of 5: the default search, on Z3str3 against CVC4"
 "$program" setup z3str3 cvc4 >/dev/null
 log=$name.setup.log
-in_background "$log" nice -n 19 "$program" setup
+in_background "$log" nice -n 19 "$program" setup z3str3-gcov
 "$program" fuzz --config "$settings" --instrumented none --out "$name-first" "$@"
 page=$("$program" report "$name-first")
 echo "First report: $(realpath "$page")"
@@ -69,7 +70,7 @@ fi
 background=
 
 step "4 of 5: the paper's engine, with coverage and traces"
-# At the paper's limit of 5 s and population of 40, these minutes would hold one generation.
+# At the paper's limit of 5 s and population of 40, this time would not hold one generation.
 printf 'variant = "paper"\nlimit = "1s"\nobserve-limit = "500ms"\npopulation = 20\n' >>"$settings"
 "$program" fuzz --config "$settings" --known "$name-first" --out "$name" "$@"
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Checks for all that building and `mulstringfuzz setup` need of the machine. As root on Debian or Ubuntu it installs what is
 # missing; otherwise it prints the one command that does, and ends with exit code 3.
-#   --tests   also what the tests need: a browser to show reports, Slurm to run an experiment, CMake
-#   --long    also what the long tests need: TeX, and tools that read a PDF
+#   --tests   also what the tests need: CMake and git
+#   --long    also what the long tests need: a browser, Slurm, TeX, and tools that read a PDF
 #   --lints   also what scripts/checks/check.sh needs
 set -euo pipefail
 
@@ -40,13 +40,13 @@ python3 -c 'import pip' 2>/dev/null || missing+=(python3-pip)
 for option in "$@"; do
     case $option in
     --tests)
-        command -v chromium-browser google-chrome chrome >/dev/null || need chromium chromium
-        need slurmctld slurm-wlm
-        need munged munge
         need cmake cmake
         need git git
         ;;
     --long)
+        command -v chromium-browser google-chrome chrome >/dev/null || need chromium chromium
+        need slurmctld slurm-wlm
+        need munged munge
         kpsewhich booktabs.sty >/dev/null 2>&1 || missing+=(texlive-latex-recommended)
         need pdftohtml poppler-utils
         ;;

@@ -21,6 +21,7 @@ use crate::defects::store::views::{REPORT_JSON, SCRIPT};
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
 use msf_support::digest::half_of;
 use msf_support::markdown::code;
+use msf_support::order::Order;
 use msf_support::storage::{names, read_json};
 
 /// What a solver prints for any stack overflow, null pointer or uncaught exception.
@@ -231,7 +232,7 @@ pub(crate) fn group_across_runs(defects: &[OfRun<'_>]) -> Vec<Vec<usize>> {
     // The fewest operators start the causes, so that the count does not depend on the caller's
     // order.
     let mut ordered: Vec<(usize, &OfRun<'_>)> = defects.iter().enumerate().collect();
-    ordered.sort_by_key(|&(_, it)| (it.identity.operators.len(), &it.identity, it.run));
+    ordered.order_by_key(|&(_, it)| (it.identity.operators.len(), &it.identity, it.run));
 
     let mut causes: Vec<Vec<usize>> = Vec::new();
     for (position, defect) in ordered {

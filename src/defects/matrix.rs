@@ -9,7 +9,7 @@ mod table;
 
 use std::time::Duration;
 
-use rayon::prelude::*;
+use msf_support::parallel;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
@@ -241,12 +241,12 @@ impl Matrix {
                 run
             };
             let runs: Vec<Run> = match measure {
-                Measure::Time => provers
-                    .par_iter()
-                    .map(|&prover| {
+                Measure::Time => {
+                    let run = |&prover| {
                         Some(told(timed(&subject.script, prover, limit, interrupt)?, prover))
-                    })
-                    .collect::<Option<_>>()?,
+                    };
+                    parallel::map(provers, run).into_iter().collect::<Option<_>>()?
+                }
                 // Who is wrong is said of all answers together.
                 Measure::Answers => {
                     judged::runs(subject, AnswerCheck { provers, limit, interrupt })?
@@ -270,7 +270,8 @@ impl Matrix {
             }
             Some(row)
         };
-        let rows: Vec<Row> = pool.install(|| subjects.par_iter().filter_map(row).collect());
+        let rows = pool.install(|| parallel::map(subjects, row));
+        let rows: Vec<Row> = rows.into_iter().flatten().collect();
         let solvers: Vec<String> = provers.iter().map(|prover| prover.name().to_owned()).collect();
         let internal_errors =
             rows.iter().flat_map(|row| &row.cells).filter(|cell| cell.is_internal_error()).count();

@@ -4,7 +4,6 @@ mod table;
 
 use std::time::Duration;
 
-use rayon::prelude::*;
 use serde::Serialize;
 
 use super::matrix::LeftOut;
@@ -17,6 +16,7 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::parallel;
 
 /// The result of `matrix --perturb`. The fields are the keys of its JSON.
 #[derive(Debug, Serialize)]
@@ -86,9 +86,7 @@ impl Stability {
         };
         let mut runs = vec![run(Form::ORIGINAL)?];
         if !runs[0].answer.is_refusal() {
-            runs.extend(
-                Form::all(count, prover).into_par_iter().map(run).collect::<Result<Vec<_>, _>>()?,
-            );
+            runs.extend(parallel::try_map(Form::all(count, prover), run)?);
         }
         let most = runs.iter().map(|run| run.decided_queries).fold(1, usize::max);
         for run in &mut runs {

@@ -11,6 +11,7 @@ use super::ExperimentError;
 use crate::defects::reports::Member;
 use crate::fuzzing::record::format::{ConfirmedRow, EvaluationRow};
 use crate::fuzzing::record::{Lesson, read_defects, read_lessons, read_summary};
+use msf_support::order::Order;
 use msf_support::storage::{names, read_json, read_rows};
 
 /// When the confirmed defects of one run were found, in CPU seconds that the search was charged
@@ -105,7 +106,7 @@ impl Discovery {
             known.fold(end, f64::min)
         };
         let mut found: Vec<f64> = defects.into_iter().map(first).collect();
-        found.sort_by(f64::total_cmp);
+        found.order_by(f64::total_cmp);
         Discovery { found, end }
     }
 
@@ -140,7 +141,7 @@ pub(super) fn time_to(runs: &[Discovery], defects: usize) -> Option<f64> {
     let place = defects.checked_sub(1)?;
     let moment = |run: &Discovery| run.found.get(place).copied().unwrap_or(f64::INFINITY);
     let mut moments: Vec<f64> = runs.iter().map(moment).collect();
-    moments.sort_by(f64::total_cmp);
+    moments.order_by(f64::total_cmp);
     let middle = moments.len().checked_sub(1)? / 2;
     Some(moments[middle]).filter(|moment| moment.is_finite())
 }

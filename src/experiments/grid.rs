@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use toml::{Table, Value};
 
 use super::Arm;
+use msf_support::order::Order;
 
 const MOST_ARMS: usize = 1000;
 /// The experiment sets these itself in every run.
@@ -19,7 +20,7 @@ impl Grid {
     pub(super) fn arms(&self, hunts: bool) -> Result<Vec<Arm>, String> {
         let mut keys = flatten(&self.0);
         // Stored hunts have folders such as `depth-4-assertions-16`.
-        keys.sort_by_key(|(key, _)| key != "depth");
+        keys.order_by_key(|(key, _)| key != "depth");
         if keys.is_empty() {
             return Err("[grid] is empty: give it a list, such as `mutation = [0.1, 0.5]`".into());
         }

@@ -26,6 +26,7 @@ use crate::fuzzing::record::{read_lessons, read_records};
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::Script;
 use msf_support::note;
+use msf_support::order::Order;
 use msf_support::storage::{RecordError, names, read_json};
 
 /// What is needed of a defect in the `triage.json` of any format.
@@ -83,7 +84,7 @@ fn from_folders(
 ) -> Result<Store, RecordError> {
     let mut folders = read_records(root)?;
     // A user's copy of a folder, such as `001-copy`, gives way to the folder itself.
-    folders.sort_by_key(|(path, record)| {
+    folders.order_by_key(|(path, record)| {
         let is_copy = *path != folder_of(record).path(root);
         (record.number, is_copy, record.state != DefectState::Confirmed)
     });
@@ -91,7 +92,7 @@ fn from_folders(
     let mut store = stored.map_or_else(|| examined(root, &folders, setting), Ok)?;
     let filed = store.folders();
     folders.retain(|(_, record)| !filed.contains_key(&folder_of(record)));
-    folders.sort_by_key(|(_, record)| (record.id, record.state != DefectState::Confirmed));
+    folders.order_by_key(|(_, record)| (record.id, record.state != DefectState::Confirmed));
     let wholes =
         store.entries().iter().enumerate().filter(|(_, entry)| entry.found.part_of.is_none());
     let mut ids: BTreeMap<_, _> =

@@ -7,6 +7,7 @@ use super::study::{Distinct, Run, Study};
 use crate::defects::identity::{Identity, OfRun, group_across_runs};
 use crate::defects::reports::{CauseReport, Doubt};
 use crate::fuzzing::record::format::DefectState;
+use msf_support::order::Order;
 
 /// A defect of one run.
 #[derive(Clone, Debug)]
@@ -33,7 +34,7 @@ impl Reported<'_> {
 /// Each cause, with the defects of all runs that found it.
 pub(super) fn of(study: &Study) -> Vec<Vec<Reported<'_>>> {
     let mut defects: Vec<Reported<'_>> = study.runs().flat_map(of_run).collect();
-    defects.sort_by_key(|it| (it.doubt(), it.cause.map(|cause| cause.rank)));
+    defects.order_by_key(|it| (it.doubt(), it.cause.map(|cause| cause.rank)));
 
     let compared: Vec<_> = defects
         .iter()
@@ -62,7 +63,7 @@ pub(super) fn of_history<'a>(history: &History<'a>) -> Vec<Vec<Reported<'a>>> {
     }
 
     causes.retain(|it| !it.is_empty());
-    causes.sort_by_key(|it| it[0].doubt());
+    causes.order_by_key(|it| it[0].doubt());
     causes
 }
 
@@ -107,7 +108,7 @@ pub(super) fn of_run(run: &Run) -> Vec<Reported<'_>> {
             )
         })
         .collect();
-    defects.sort_by_key(|defect| {
+    defects.order_by_key(|defect| {
         // Before format 6, only the triage has the order.
         let in_triage = listed.iter().position(|it| it.number == defect.number);
         (defect.cause.map_or(0, |it| it.rank), in_triage.unwrap_or(usize::MAX))

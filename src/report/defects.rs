@@ -5,6 +5,7 @@ use super::figure::Data;
 use super::study::{Run, Study};
 use crate::fuzzing::record::format::{DefectState, EvaluationRow};
 use crate::fuzzing::record::{DefectRun, RecordedDefect};
+use msf_support::order::Order;
 
 /// A suspicion that was not refuted.
 #[derive(Clone, Debug)]
@@ -65,7 +66,7 @@ pub(super) fn of_runs(runs: &[Run]) -> (Vec<Suspicion<'_>>, usize) {
             }
         })
         .collect();
-    suspicions.sort_by(|one, other| {
+    suspicions.order_by(|one, other| {
         let complexity = |it: &Suspicion<'_>| it.evaluation.map_or(u64::MAX, |row| row.complexity);
         other
             .is_confirmed()

@@ -12,6 +12,7 @@ use crate::defects::decisions::{Decision, Decisions};
 use crate::defects::guard::recheck::KnownDefect;
 use crate::defects::identity::{Identity, group_by_cause};
 use crate::defects::results::name_of;
+use msf_support::order::Order;
 use msf_support::storage::{names, read_json};
 
 pub(crate) struct History<'a> {
@@ -48,7 +49,7 @@ impl<'a> Cause<'a> {
 impl<'a> History<'a> {
     pub(crate) fn of(study: &'a Study, decisions: &'a Decisions) -> Self {
         let mut nights: Vec<&Run> = study.runs().collect();
-        nights.sort_by_key(|it| it.environment.as_ref().map(|it| it.started_at));
+        nights.order_by_key(|it| it.environment.as_ref().map(|it| it.started_at));
 
         let sightings = nights.iter().flat_map(|night| list_sightings(night));
         let groups = group_by_cause(sightings, |it| it.identity.clone());
@@ -92,7 +93,7 @@ impl Cause<'_> {
 
 fn list_sightings(night: &Run) -> Vec<Sighting<'_>> {
     let mut defects = of_run(night);
-    defects.sort_by_key(|it| it.number);
+    defects.order_by_key(|it| it.number);
     let defects = defects.into_iter().map(|it| ("defect", it.folder));
 
     let solvers = [night.config.target.clone(), night.config.reference.clone()];

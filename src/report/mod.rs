@@ -16,8 +16,6 @@ pub(crate) mod study;
 
 use std::path::{Path, PathBuf};
 
-use rayon::prelude::*;
-
 pub(crate) use error::ReportError;
 
 use crate::defects::compare::Compared;
@@ -30,6 +28,7 @@ use figure::Figure;
 use figure::size::Size;
 use figure::svg::{self, Styles};
 use figure::{pdf, png};
+use msf_support::parallel;
 use msf_support::storage::file::unless_missing;
 use msf_support::storage::{RecordError, RunDirectory, write_atomically};
 use plots::Plots;
@@ -92,7 +91,7 @@ pub(crate) fn write(
     let folder = out.join(PLOTS);
     std::fs::create_dir_all(&folder).map_err(RecordError::write(&folder))?;
     let all: Vec<&Figure> = plots.all().collect();
-    all.par_iter().try_for_each(|figure| write_figure(figure, &folder, view.size))?;
+    parallel::try_map(&all, |figure| write_figure(figure, &folder, view.size))?;
     write_atomically(&folder.join("defects.csv"), &defects::data(&study).csv())?;
     let document = document::write(&study, &tables, &all, view.size, out)?;
 

@@ -395,10 +395,6 @@ target_link_libraries(solver other -static)
 #[test]
 fn a_cmake_project_is_instrumented_from_outside() {
     let program = Program::build("-O1");
-    if Command::new("cmake").arg("--version").output().is_err() {
-        eprintln!("not tested: there is no CMake here");
-        return;
-    }
     std::fs::write(program.path().join("CMakeLists.txt"), CMAKE_LISTS).expect("writable");
     let include = concat!(
         "-DCMAKE_PROJECT_INCLUDE=",
@@ -438,6 +434,7 @@ fn a_cmake_project_is_instrumented_from_outside() {
 /// command of a program of that build with the ordinary gcov runtime, which must end by itself and
 /// do the same each time; `MULSTRINGFUZZ_GCOV_SHARED`, if set, the same program linked with ours.
 #[test]
+#[ignore = "for gcov-tools/compare-with-gcov.sh"]
 fn a_real_build_counts_as_in_gcov() {
     let Some(build) = std::env::var_os("MULSTRINGFUZZ_GCOV_BUILD") else { return };
     let command = std::env::var("MULSTRINGFUZZ_GCOV_COMMAND").expect("the command to run");

@@ -507,10 +507,11 @@ fn runs_beside_each_other_end_their_own_processes_only() {
     assert_eq!((hostile.alive(), held.new_children()), (BTreeSet::new(), BTreeSet::new()));
 }
 
-/// Runs this file again, with one of the tests below that do nothing otherwise.
-fn ourselves(test: &str, variable: &str, value: &Path) -> std::process::Command {
-    let mut command = running(module_path!(), test);
-    command.env(variable, value).stdout(Stdio::null());
+/// Runs the test of a killed process again, in the part that `variable` names.
+fn ourselves(variable: &str, program: &Path) -> std::process::Command {
+    let mut command =
+        running(module_path!(), "what_a_killed_process_of_ours_left_is_ended_by_the_next_one");
+    command.env(variable, program).stdout(Stdio::null());
     command
 }
 
@@ -518,30 +519,20 @@ const VICTIM: &str = "MULSTRINGFUZZ_TEST_VICTIM";
 const NEXT: &str = "MULSTRINGFUZZ_TEST_NEXT";
 const TERMINAL: &str = "MULSTRINGFUZZ_TEST_TERMINAL";
 
-/// Runs what leaves its parents, until it is killed.
-#[test]
-fn victim() {
-    let Some(program) = std::env::var_os(VICTIM) else { return };
-    run(Command::new(program).arg("leaves-busy"), &patient(), &Interrupt::new())
-        .expect("it starts");
-}
-
-/// The first run of a process.
-#[test]
-fn next() {
-    let Some(program) = std::env::var_os(NEXT) else { return };
-    let run =
-        run(Command::new(program).arg("reads"), &patient(), &Interrupt::new()).expect("it starts");
-    assert_eq!(run.stopped, None);
-}
-
 #[test]
 fn what_a_killed_process_of_ours_left_is_ended_by_the_next_one() {
+    // The victim runs what leaves its parents, until it is killed. The next one only starts a run.
+    for (variable, mode) in [(VICTIM, "leaves-busy"), (NEXT, "reads")] {
+        if let Some(program) = std::env::var_os(variable) {
+            let run = run(Command::new(program).arg(mode), &patient(), &Interrupt::new());
+            return assert_eq!(run.expect("it starts").stopped, None);
+        }
+    }
     if passed_in_own_process() {
         return;
     }
     let hostile = Hostile::compiled();
-    let mut victim = ourselves("victim", VICTIM, &hostile.program()).spawn().expect("we start");
+    let mut victim = ourselves(VICTIM, &hostile.program()).spawn().expect("we start");
     // The solver, and the process that has left it: not while its parents still live.
     wait_until("the solver", || {
         let before = hostile.alive();
@@ -550,24 +541,20 @@ fn what_a_killed_process_of_ours_left_is_ended_by_the_next_one() {
     });
     victim.kill().expect("kill");
     victim.wait().expect("reap");
-    let status = ourselves("next", NEXT, &hostile.program()).status().expect("we start");
+    let status = ourselves(NEXT, &hostile.program()).status().expect("we start");
     assert!(status.success());
     wait_until("the end of its processes", || hostile.alive().is_empty());
     assert_eq!(cgroups_of(victim.id()), Vec::<PathBuf>::new());
 }
 
-/// Reads from the terminal that this process has.
-#[test]
-fn on_a_terminal() {
-    let Some(program) = std::env::var_os(TERMINAL) else { return };
-    fs::File::open("/dev/tty").expect("this process has a terminal");
-    let run = run(Command::new(program).arg("reads-the-terminal"), &patient(), &Interrupt::new())
-        .expect("it starts");
-    assert_eq!((run.stopped, run.stdout_text().as_str()), (None, "unsat\n"));
-}
-
 #[test]
 fn a_solver_has_no_terminal_even_if_we_have_one() {
+    if let Some(program) = std::env::var_os(TERMINAL) {
+        fs::File::open("/dev/tty").expect("this process has a terminal");
+        let reader = Command::new(program).arg("reads-the-terminal");
+        let run = run(reader, &patient(), &Interrupt::new()).expect("it starts");
+        return assert_eq!((run.stopped, run.stdout_text().as_str()), (None, "unsat\n"));
+    }
     if passed_in_own_process() {
         return;
     }
@@ -577,7 +564,7 @@ fn a_solver_has_no_terminal_even_if_we_have_one() {
     let status = std::process::Command::new(find_program("python3").expect("python3"))
         .args(["-c", script])
         .arg(std::env::current_exe().expect("our own path"))
-        .args([&test_name(module_path!(), "on_a_terminal"), "--exact"])
+        .arg(test_name(module_path!(), "a_solver_has_no_terminal_even_if_we_have_one"))
         .env(TERMINAL, hostile.program())
         .stdin(Stdio::null())
         .output()

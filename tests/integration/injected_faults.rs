@@ -19,6 +19,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::support::faults::{Kind, at_change, with_jumping_calendar, with_sleeping_machine};
+use crate::support::own_process::test_name;
 use crate::support::shell_solver::{EXPERIMENT, solver_that};
 use crate::support::stored::{read_column, read_json};
 use crate::support::sweep::Sweep;
@@ -680,24 +681,24 @@ fn one_signal_ends_a_comparison_that_says_it_takes_long() {
 const DEAF: &str = "MULSTRINGFUZZ_TEST_DEAF";
 
 /// Stands for a run that does not get to its end after a signal.
-#[test]
-fn deaf() {
-    let Some(folder) = std::env::var_os(DEAF) else { return };
+fn ignore_a_signal(folder: &Path) {
     let interrupt = Interrupt::on_signals().expect("handlers");
-    fs::write(Path::new(&folder).join("ready"), "").expect("a file");
+    fs::write(folder.join("ready"), "").expect("a file");
     wait_until("a signal", || interrupt.is_set());
-    fs::write(Path::new(&folder).join("told"), "").expect("a file");
+    fs::write(folder.join("told"), "").expect("a file");
     std::thread::sleep(PATIENCE);
 }
 
 #[test]
 fn a_second_signal_ends_a_process_that_the_first_did_not() {
+    if let Some(folder) = std::env::var_os(DEAF) {
+        return ignore_a_signal(Path::new(&folder));
+    }
+    let this = test_name(module_path!(), "a_second_signal_ends_a_process_that_the_first_did_not");
     for (signal, code) in [(Signal::SIGINT, 130), (Signal::SIGTERM, 143), (Signal::SIGHUP, 129)] {
         let folder = place("");
         let mut command = hearing_hangups(std::env::current_exe().expect("our own path"));
-        command
-            .args([&crate::support::own_process::test_name(module_path!(), "deaf"), "--exact"])
-            .env(DEAF, folder.path());
+        command.args([&this, "--exact"]).env(DEAF, folder.path());
         let mut child = spawned(command);
         for sign in ["ready", "told"] {
             wait_until(sign, || folder.path().join(sign).exists());

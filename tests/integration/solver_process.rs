@@ -388,23 +388,17 @@ fn parallel_runs_do_not_mix_their_figures() {
     }
 }
 
-/// The child of [`a_solver_dies_with_the_process_that_started_it`]: runs a long sleep until it is
-/// killed.
-#[test]
-fn victim() {
-    let Some(file) = std::env::var_os("MULSTRINGFUZZ_TEST_VICTIM") else { return };
-    run_within(
-        shell("echo $$ > \"$FILE.new\"; mv \"$FILE.new\" \"$FILE\"; sleep 600; :")
-            .env("FILE", file),
-        &patient(),
-    );
-}
-
 #[test]
 fn a_solver_dies_with_the_process_that_started_it() {
+    if let Some(file) = std::env::var_os("MULSTRINGFUZZ_TEST_VICTIM") {
+        let sleeper = shell("echo $$ > \"$FILE.new\"; mv \"$FILE.new\" \"$FILE\"; sleep 600; :");
+        run_within(sleeper.env("FILE", file), &patient());
+        return;
+    }
+    let this = "a_solver_dies_with_the_process_that_started_it";
     let scratch = Scratch::new().expect("scratch");
     let file = scratch.path().join("pid");
-    let mut victim = crate::support::own_process::running(module_path!(), "victim")
+    let mut victim = crate::support::own_process::running(module_path!(), this)
         .env("MULSTRINGFUZZ_TEST_VICTIM", &file)
         .stdout(std::process::Stdio::null())
         .spawn()

@@ -12,6 +12,8 @@ pub mod markdown; // others' text in the Markdown that we write
 pub mod note; // what a user is told once
 pub mod number; // numbers as people read them
 pub mod offer; // commands that we print for the user to run
+pub mod order; // sorting that compiles quickly
+pub mod parallel; // parallel loops that compile quickly
 pub mod pool; // work by priority on a fixed number of threads
 pub mod random; // one portable random generator for each place of a run
 pub mod shell; // words for the shell

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use crate::defects::store::Store;
 use crate::defects::store::views::REPORT;
 use msf_smt::smtlib::script::Script;
+use msf_support::order::Order;
 
 /// One confirmed cause of slowness.
 #[derive(Clone, Debug)]
@@ -33,6 +34,6 @@ pub(super) fn defects_in(root: &Path, folder: &str) -> anyhow::Result<Vec<Defect
             report: root.join(folder).join(format!("{number:03}")).join(REPORT),
         })
         .collect();
-    defects.sort_by_key(|defect| defect.number);
+    defects.order_by_key(|defect| defect.number);
     Ok(defects)
 }

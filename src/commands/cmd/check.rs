@@ -11,8 +11,8 @@ use msf_smt::smtlib::parser::{ParseError, ParseOptions, parse_all};
 use msf_smt::text::log;
 use msf_support::failure::AlreadyReported;
 use msf_support::number::positive;
+use msf_support::parallel;
 use msf_support::stderr::say;
-use rayon::prelude::*;
 use serde::Serialize;
 
 /// What `--help` prints below the options.
@@ -89,7 +89,7 @@ pub(crate) fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
             }
             Ok(files) if args.jobs.get() > 1 => {
                 let pool = msf_support::threads::thread_pool(args.jobs.get())?;
-                pool.install(|| checked.par_extend(files.par_iter().map(|file| check(file, args))));
+                checked.extend(pool.install(|| parallel::map(&files, |file| check(file, args))));
             }
             Ok(files) => checked.extend(files.iter().map(|file| check(file, args))),
             Err(error) => checked.push(unread(path, format!("{error:#}"))),

@@ -3,11 +3,10 @@
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 
-use rayon::prelude::*;
-
 use super::destination::{write_one, write_stream};
 use super::place::new_folder;
 use msf_support::number::positive;
+use msf_support::parallel;
 
 /// How many scripts a thread makes at a time.
 const CHUNK: usize = 1024;
@@ -83,7 +82,7 @@ impl Batch {
                 Ok(text)
             };
             let texts: Vec<String> =
-                pool.install(|| starts.par_iter().map(chunk).collect::<anyhow::Result<_>>())?;
+                pool.install(|| parallel::try_map::<_, _, anyhow::Error>(starts.iter(), chunk))?;
             if self.out.is_none() {
                 texts.iter().try_for_each(|text| write_stream(text))?;
             }

@@ -20,6 +20,7 @@ use msf_solvers::solver::provision::{
 };
 use msf_support::note;
 use msf_support::number::counted;
+use msf_support::order::Order;
 
 /// The paper's reference, which is tried first.
 const DEFAULT: &str = "cvc4";
@@ -193,7 +194,7 @@ fn list_releases(target: &Solver, profiles: &Profiles, cache: &Cache) -> Vec<Sol
     }
     releases.retain(|it| !it.is_same_as(target));
 
-    releases.sort_by_key(|it| (Reverse(it.is_version_of(target)), is_newer(it, target)));
+    releases.order_by_key(|it| (Reverse(it.is_version_of(target)), is_newer(it, target)));
     releases
 }
 

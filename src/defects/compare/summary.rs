@@ -14,6 +14,7 @@ use crate::defects::matrix::{LeftOut, Score};
 use crate::defects::oracle::role::Role;
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
+use msf_support::order::Order;
 use msf_support::text::add_clause;
 
 #[derive(Debug, Serialize)]
@@ -174,7 +175,7 @@ impl Compared {
         mut queries: Vec<Row>,
         left_out: Vec<LeftOut>,
     ) -> Self {
-        queries.sort_by(|one, other| {
+        queries.order_by(|one, other| {
             let by_verdict = one.outcome.verdict.cmp(&other.outcome.verdict);
             by_verdict.then(other.spread().total_cmp(&one.spread()))
         });
@@ -207,7 +208,7 @@ impl Compared {
         }
 
         let mut groups = Vec::from_iter(groups);
-        groups.sort_by_key(|(_, rows)| Reverse(rows.len()));
+        groups.order_by_key(|(_, rows)| Reverse(rows.len()));
         groups
     }
 

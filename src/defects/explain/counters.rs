@@ -14,6 +14,7 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::{Interrupt, Limits, Run, Stopped};
 use msf_solvers::solver::statistics::statistics;
+use msf_support::order::Order;
 
 /// The two limits, in milliseconds.
 pub(super) const LIMITS: [u64; 2] = [50, 200];
@@ -141,8 +142,9 @@ fn grown(early: &BTreeMap<String, u64>, late: BTreeMap<String, u64>) -> Vec<Coun
     let is_of_theory = |name: &str| {
         name.contains("inferences") || name.starts_with("seq-") || name.starts_with("str-")
     };
-    counters
-        .sort_by_key(|it| std::cmp::Reverse((is_of_theory(&it.name), it.values[1] - it.values[0])));
+    counters.order_by_key(|it| {
+        std::cmp::Reverse((is_of_theory(&it.name), it.values[1] - it.values[0]))
+    });
     counters.truncate(MOST_LISTED);
     counters
 }

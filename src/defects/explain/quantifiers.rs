@@ -21,6 +21,7 @@ use msf_smt::smtlib::term::{Head, Parts, TermId, Terms};
 use msf_solvers::evaluate::written::text_for;
 use msf_support::markdown::{Table, cell, code};
 use msf_support::number::grouped;
+use msf_support::order::Order;
 use msf_support::text::shortened;
 
 const MOST_LISTED: usize = 10;
@@ -100,7 +101,7 @@ impl Instantiations {
             };
             let usage = slow.get(name);
             let mut triggered = Vec::from_iter(usage.into_iter().flat_map(|it| &it.triggered));
-            triggered.sort_by_key(|&(other, count)| (other != name, Reverse(count)));
+            triggered.order_by_key(|&(other, count)| (other != name, Reverse(count)));
 
             let is_open = place < FEW && !listed.iter().any(Quantifier::is_harmful);
             let tried = terms.get(name).filter(|_| is_open && usage.is_some());
@@ -115,7 +116,7 @@ impl Instantiations {
             });
         }
 
-        listed.sort_by_key(|it| !it.is_harmful());
+        listed.order_by_key(|it| !it.is_harmful());
         Ok((!slow.is_empty() || !listed.is_empty()).then_some(Instantiations(listed)))
     }
 
@@ -181,7 +182,8 @@ fn choose<'a>(slow: &'a Usages, fast: Option<&'a Usages>) -> Vec<&'a String> {
     }
 
     let count_triggered = |name: &str| slow.get(name).map_or(0, |it| it.triggered.values().sum());
-    names.sort_by_key(|it| Reverse(count(slow, it).abs_diff(count_fast(it)) + count_triggered(it)));
+    names
+        .order_by_key(|it| Reverse(count(slow, it).abs_diff(count_fast(it)) + count_triggered(it)));
     names.truncate(MOST_LISTED);
     names
 }

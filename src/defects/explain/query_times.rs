@@ -13,6 +13,7 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::RunOptions;
 use msf_solvers::solver::process::Limits;
 use msf_support::markdown::Table;
+use msf_support::order::Order;
 
 /// A table lists so many, the slowest ones.
 const MOST_LISTED: usize = 10;
@@ -74,7 +75,7 @@ impl QueryTimes {
 
     fn list_slowest(&self) -> Vec<usize> {
         let mut queries = Vec::from_iter(0..self.seconds.len());
-        queries.sort_by(|&one, &other| self.seconds[other].total_cmp(&self.seconds[one]));
+        queries.order_by(|&one, &other| self.seconds[other].total_cmp(&self.seconds[one]));
         queries
     }
 
@@ -91,7 +92,7 @@ impl QueryTimes {
 
         let [first, last] = [&answered[..third], &answered[answered.len() - third..]].map(|part| {
             let mut sorted = part.to_vec();
-            sorted.sort_by(f64::total_cmp);
+            sorted.order_by(f64::total_cmp);
             sorted[third / 2]
         });
         Some(if last >= SLOWER_FACTOR * first.max(LEAST_SECONDS) {

@@ -25,6 +25,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use msf_solvers::coverage::{LineCounts, LineSlot, SourceFunction};
+use msf_support::order::Order;
 
 /// Functions and lines that are listed, and generic functions.
 const LISTED: usize = 10;
@@ -123,7 +124,7 @@ impl Ranking {
         let listed = |mut functions: Vec<(u64, &SourceFunction, (u64, u64))>, most: usize| {
             functions.retain(|(growth, ..)| *growth > 0);
             // Equal growth: by name, as they come.
-            functions.sort_by_key(|(growth, ..)| std::cmp::Reverse(*growth));
+            functions.order_by_key(|(growth, ..)| std::cmp::Reverse(*growth));
             functions.truncate(most);
             let row = |(growth, function, (slow, fast)): (u64, &SourceFunction, (u64, u64))| {
                 let SourceFunction { name, file, line } = function.clone();
@@ -133,7 +134,7 @@ impl Ranking {
             functions.into_iter().map(row).collect()
         };
         lines.retain(|(growth, ..)| *growth > 0);
-        lines.sort_by_key(|(growth, slot, ..)| (std::cmp::Reverse(*growth), *slot));
+        lines.order_by_key(|(growth, slot, ..)| (std::cmp::Reverse(*growth), *slot));
         lines.truncate(LISTED);
         let line = |(growth, slot, function, (slow, fast)): (
             u64,

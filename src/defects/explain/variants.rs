@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use crate::defects::oracle::OracleError;
@@ -20,6 +19,7 @@ use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::smtlib::term::TermId;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
+use msf_support::parallel;
 
 /// How the name of the twin with the script's own logic begins.
 pub(crate) const WITH_LOGIC: &str = "with (set-logic ";
@@ -150,7 +150,7 @@ pub(crate) fn run(
 
     let mut forms = forms(script);
     forms.retain(|(_, form)| form.logic().is_some() || !target.needs_logic());
-    pool.install(|| forms.into_par_iter().map(run).collect())
+    pool.install(|| parallel::try_map(forms, run))
 }
 
 /// The name of the first twin on which the target gives this answer.

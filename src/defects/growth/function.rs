@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::defects::explain::stacks::{Stacks, is_generic};
+use msf_support::order::Order;
 
 /// With fewer samples, shares are mostly chance.
 const LEAST_SAMPLES: u64 = 30;
@@ -137,7 +138,7 @@ fn list_hot(stacks: &Stacks) -> Vec<Hot<'_>> {
         .map(|(name, (share, distances))| Hot { name, share, distance: distances / share })
         .filter(|it| it.share >= MUCH && !is_container(it.name))
         .collect();
-    hot.sort_by(|one, other| one.distance.total_cmp(&other.distance));
+    hot.order_by(|one, other| one.distance.total_cmp(&other.distance));
     hot
 }
 

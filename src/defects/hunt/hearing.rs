@@ -15,6 +15,7 @@ use crate::defects::oracle::each_query::{Accusation, AnswerCheck};
 use crate::defects::oracle::model::without_own_options;
 use crate::defects::oracle::testimony::Testimony;
 use msf_solvers::solver::answer::Answer;
+use msf_support::order::Order;
 
 /// One of so many scripts is screened by new processes: only they show a crash while a solver
 /// frees its memory.
@@ -125,7 +126,7 @@ impl AnswerCheck<'_> {
             (Vec::new(), 0.0)
         };
         *seconds += further + said.iter().map(Testimony::seconds).sum::<f64>();
-        accusations.sort_by_key(|it| it.finding.kind != FindingKind::Crash);
+        accusations.order_by_key(|it| it.finding.kind != FindingKind::Crash);
 
         let found = |Accusation { finding, alone, .. }| {
             let (script, testimonies) =

@@ -13,6 +13,7 @@ use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use msf_solvers::solver::likeness;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
+use msf_support::order::Order;
 
 /// The finding, if possible of a configuration of the same program with fewer options, and the CPU
 /// seconds that asking took. `provers` are asked in the order of the number of their options, until
@@ -33,7 +34,7 @@ pub(crate) fn plainest(
         program(prover.name()) == program(guilty) && options(prover.name()) < options(guilty)
     };
     let mut plainer: Vec<&&dyn Prover> = provers.iter().filter(is_plainer).collect();
-    plainer.sort_by_key(|prover| options(prover.name()));
+    plainer.order_by_key(|prover| options(prover.name()));
     for prover in plainer {
         let mut shown = None;
         for _ in 0..2 {

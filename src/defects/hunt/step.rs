@@ -3,8 +3,6 @@
 
 use std::time::Duration;
 
-use rayon::prelude::*;
-
 use super::asking::Asked;
 use super::hearing::Heard;
 use super::seeds::Unusable;
@@ -15,6 +13,7 @@ use crate::defects::oracle::OracleError;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::allowance::Allowance;
 use msf_support::isolate::isolated;
+use msf_support::parallel;
 
 /// Seeds that have their turns at once; not the number of threads, so that nothing depends on that.
 const SEEDS_AT_ONCE: usize = 8;
@@ -46,8 +45,7 @@ impl Step {
             isolated(|| source.cases(seed, begin.round))
                 .map_err(|message| InternalError::on_seed(source.name(seed), message))
         };
-        let turns: Vec<_> =
-            plan.pool.install(|| (begin.turn..end).into_par_iter().map(of_turn).collect());
+        let turns: Vec<_> = plan.pool.install(|| parallel::map(begin.turn..end, of_turn));
 
         let mut step = Step { begin, end, ..Step::default() };
         let mut all = Vec::new();

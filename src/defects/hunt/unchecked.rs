@@ -11,6 +11,7 @@ use super::likeness::Likeness;
 use super::outcome::{Outcome, names as hunt_names};
 use crate::defects::oracle::suspicion::Suspicion;
 use msf_solvers::solver::answer::Answer;
+use msf_support::order::Order;
 use msf_support::storage::rendered::write_if_changed;
 use msf_support::storage::{RecordError, names, read_json, read_rows, table};
 
@@ -162,7 +163,7 @@ impl Unchecked {
             all.probable.extend(probable);
         }
 
-        ordered.sort_by_key(|(order, _)| *order);
+        ordered.order_by_key(|(order, _)| *order);
         Unchecked { suspects: ordered.into_iter().map(|(_, row)| row).collect(), ..all }
     }
 

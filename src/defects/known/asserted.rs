@@ -8,6 +8,7 @@ use rustc_hash::FxHashSet;
 use super::pattern::{Bindings, Numbers, Pattern};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::term::{Head, TermId, Terms};
+use msf_support::order::Order;
 
 /// How many terms are tried for the parts of a pattern in one script, where those for one part do
 /// not decide; a pattern that has not been found by then does not occur.
@@ -66,7 +67,7 @@ pub(super) fn occurrences<'s>(
         parts.into_iter().map(|part| Part { part, candidates: fits(part) }).collect();
     if let [_, others @ ..] = &mut parts[..] {
         // What few terms fit decides soonest.
-        others.sort_by_key(|other| other.candidates.len());
+        others.order_by_key(|other| other.candidates.len());
     }
     let is_possible = parts.iter().all(|part| !part.candidates.is_empty());
     let first = parts.first().filter(|_| is_possible).map(|first| first.candidates.clone());

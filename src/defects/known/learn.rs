@@ -22,6 +22,7 @@ use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::smtlib::term::{Head, TermId, Terms};
+use msf_support::order::Order;
 use msf_support::random::{FuzzRng, between};
 
 /// Whether the target is slow on a script.
@@ -178,7 +179,7 @@ fn applications(script: &Script) -> Vec<TermId> {
     };
     let mut found: Vec<TermId> = terms.subterms(script.assertions()).filter(is_one).collect();
     let tokens = terms.written_sums(|_| 1);
-    found.sort_by_key(|&term| (tokens[term.0 as usize], term));
+    found.order_by_key(|&term| (tokens[term.0 as usize], term));
     found
 }
 

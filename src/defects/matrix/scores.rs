@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::Matrix;
 use msf_support::markdown::{Table, plain, plain_cell};
+use msf_support::order::Order;
 
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct Score {
@@ -25,7 +26,7 @@ impl Score {
 }
 
 fn sort(scores: &mut [Score]) {
-    scores.sort_by(|one, other| {
+    scores.order_by(|one, other| {
         other.solved.cmp(&one.solved).then(one.par2_seconds.total_cmp(&other.par2_seconds))
     });
 }

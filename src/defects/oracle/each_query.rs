@@ -15,6 +15,7 @@ use super::worth::ModelVerdict;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
 
 /// Queries of one script that are asked again. Contradictions come first.
 const MOST_ASKED_AGAIN: usize = 8;
@@ -202,7 +203,7 @@ fn doubtful(script: &Script, said: &[Testimony]) -> Vec<usize> {
     queries.retain(|&query| {
         has_options || (is_contradicted(query) && asking_for_model(script).is_none())
     });
-    queries.sort_by_key(|&query| {
+    queries.order_by_key(|&query| {
         (!is_contradicted(query), !script.commands[places[query]].has_tactic())
     });
     queries.truncate(MOST_ASKED_AGAIN);

@@ -9,6 +9,7 @@ use msf_smt::smtlib::printer::print_term;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
 use msf_solvers::solver::profile::ModelQuestion;
+use msf_support::order::Order;
 
 /// A model: the value of each declared constant, as the reference spells both.
 #[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
@@ -173,7 +174,7 @@ pub(crate) fn remove_printing(script: &mut Script) {
 pub(crate) fn remove_idle_printing(script: &mut Script) {
     remove_printing_but(script, |command| !prints_idly(command));
     for part in script.commands.split_mut(|command| command.is_other("reset)")) {
-        part.sort_by_key(|command| !command.is_other("set-option :produce-models true"));
+        part.order_by_key(|command| !command.is_other("set-option :produce-models true"));
     }
 }
 

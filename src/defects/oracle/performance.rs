@@ -19,7 +19,6 @@ mod ledger;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
 pub(super) use ledger::Ledger;
@@ -36,6 +35,7 @@ use super::verification::{Contradiction, Verification, Verified, Verifiers};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
+use msf_support::parallel;
 
 /// How much is asked of a confirmation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -353,7 +353,7 @@ impl Confirmation<'_> {
             Ok(Some(row))
         };
         let rows: Result<Vec<_>, _> =
-            self.pool.install(|| (0..self.settings.runs.max(1)).into_par_iter().map(run).collect());
+            self.pool.install(|| parallel::try_map(0..self.settings.runs.max(1), run));
         Ok(rows?.into_iter().flatten().collect())
     }
 
@@ -368,7 +368,7 @@ impl Confirmation<'_> {
             ledger.run(Step::Profile(seed), self.target, &question)
         };
         let seeds = if self.target.reacts_to_seed() { self.settings.seeds } else { 0 };
-        self.pool.install(|| (1..=seeds).into_par_iter().map(run).collect())
+        self.pool.install(|| parallel::try_map(1..=seeds, run))
     }
 }
 

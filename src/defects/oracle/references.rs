@@ -14,6 +14,7 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::written::text_for;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
 
 /// One reference.
 #[derive(Clone, Debug)]
@@ -109,7 +110,7 @@ impl References {
         interrupt: &Interrupt,
     ) -> Result<(usize, Reply, f64), OracleError> {
         let mut order: Vec<usize> = (0..self.all.len()).collect();
-        order.sort_by_key(|&index| !matches!(self.all[index], Reference::ModelSearch));
+        order.order_by_key(|&index| !matches!(self.all[index], Reference::ModelSearch));
         let (mut first, mut seconds) = (None, 0.0);
         for index in order {
             let reply = self.all[index].prover().ask(question, interrupt)?;
@@ -146,7 +147,7 @@ impl References {
         judge: Judge<'_>,
     ) -> Result<&Reference, OracleError> {
         let mut order: Vec<&Reference> = self.all.iter().filter(|_| self.all.len() > 1).collect();
-        order.sort_by_key(|each| matches!(each, Reference::ModelSearch));
+        order.order_by_key(|each| matches!(each, Reference::ModelSearch));
         for each in order {
             if judge.run(each.prover(), script, limit / REFERENCE_SHARE)?.is_solved() {
                 return Ok(each);

@@ -16,6 +16,7 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::is_same_file as is_same;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
 use std::time::Duration;
 
 /// Why a reference's answer is trusted, if it is.
@@ -286,8 +287,9 @@ impl Verifiers<'_> {
         let mut found: Vec<(u32, &dyn Prover)> = numbered
             .filter(|(_, verifier)| standing(self.reference, *verifier) == wanted)
             .collect();
-        found
-            .sort_by_key(|(_, verifier)| share_authors(self.reference.family(), verifier.family()));
+        found.order_by_key(|(_, verifier)| {
+            share_authors(self.reference.family(), verifier.family())
+        });
         found.into_iter()
     }
 }

@@ -10,6 +10,7 @@ use msf_smt::smtlib::signature::Associativity;
 use msf_smt::smtlib::sort::Sort;
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::smtlib::term::{Head, Parts, TermId};
+use msf_support::order::Order;
 
 /// One simplification of one script. The ids are of that script's arena.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -142,7 +143,7 @@ fn declare_before_definitions(script: &mut Script) {
             if let Command::Declare(it) = &command { first_uses.remove(&it.name) } else { None };
         placed.push((first_use.unwrap_or(place).min(place), command.is_definition(), command));
     }
-    placed.sort_by_key(|&(place, is_definition, _)| (place, is_definition));
+    placed.order_by_key(|&(place, is_definition, _)| (place, is_definition));
     script.commands = placed.into_iter().map(|(.., command)| command).collect();
 }
 

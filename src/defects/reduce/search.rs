@@ -2,7 +2,6 @@
 
 use std::collections::HashMap;
 
-use rayon::prelude::*;
 use serde::Serialize;
 
 use super::Plan;
@@ -16,6 +15,7 @@ use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::parallel;
 
 /// How many candidates were looked at, and what became of them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
@@ -256,7 +256,7 @@ impl<'a> Search<'a> {
             Ok((hash, self.property.judge(script, Rigour::Look, self.interrupt)?))
         };
         let judged: Vec<Result<_, OracleError>> =
-            self.pool.install(|| unknown.par_iter().map(judge).collect());
+            self.pool.install(|| parallel::map(&unknown, judge));
 
         self.verdicts.extend(judged.iter().flatten().copied());
         Ok(judged.into_iter().try_for_each(|result| result.map(drop))?)

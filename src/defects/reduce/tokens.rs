@@ -7,6 +7,7 @@ use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::lexer::{Lexer, TokenKind};
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::Script;
+use msf_support::order::Order;
 
 const DIALECT: Dialect = Dialect::SmtLib26;
 
@@ -101,7 +102,7 @@ impl Tokens {
 
     pub(super) fn patched_text<'a>(&self, patches: impl IntoIterator<Item = &'a Patch>) -> String {
         let mut changes: Vec<_> = patches.into_iter().flatten().collect();
-        changes.sort_by_key(|(range, _)| (range.start, std::cmp::Reverse(range.end)));
+        changes.order_by_key(|(range, _)| (range.start, std::cmp::Reverse(range.end)));
         let (mut words, mut next) = (Vec::new(), 0);
         for (range, by) in changes {
             if range.start >= next {

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use msf_smt::smtlib::symbol::Symbol;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::markdown::plain;
+use msf_support::order::Order;
 
 /// Folders that may be part of a short name. Any other may be named after the user or a project.
 const USUAL_FOLDERS: &str = "bad bin build debug good install main master new old release";
@@ -98,7 +99,7 @@ fn name_builds(solvers: &[&str]) -> Vec<(String, String)> {
         (path.clone(), short.unwrap_or_else(|| Path::new(&folder).join(file)).display().to_string())
     };
     let mut builds: Vec<_> = paths.iter().zip(1..).map(name).collect();
-    builds.sort_by_key(|(path, _)| std::cmp::Reverse(path.len()));
+    builds.order_by_key(|(path, _)| std::cmp::Reverse(path.len()));
     builds
 }
 

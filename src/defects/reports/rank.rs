@@ -21,6 +21,7 @@ use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::verification::Trust;
 use msf_support::number::counted;
+use msf_support::order::Order;
 
 /// Why a confirmed defect is only counted in a list. The least doubtful reason comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -113,7 +114,7 @@ pub(crate) fn rank(defects: &mut [DefectReport]) {
 /// come first. A defect that is like a higher one then moves down, so that the top of the list
 /// shows different things to fix.
 fn sort(defects: &mut [DefectReport]) {
-    defects.sort_by_key(|it| {
+    defects.order_by_key(|it| {
         let cause = &it.cause;
         let is_real = (!it.is_confirmed(), cause.doubt, cause.known_limit);
         let is_severe = (Reverse(it.severity.class), cause.is_growth_doubtful());

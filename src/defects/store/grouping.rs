@@ -7,6 +7,7 @@ use super::entry::{Entry, Rank};
 use super::link::Link;
 use super::rules::Pair;
 use super::signature::Signature;
+use msf_support::order::Order;
 
 /// The scripts that a defect's report shows.
 const MOST_EXAMPLES: usize = 5;
@@ -100,7 +101,7 @@ impl Cause {
         let symptom = |id: usize| Some((entries[id].symptom(), &entries[id].diagnosis()?.place));
 
         let mut ids: Vec<usize> = self.members().map(|(id, _)| id).collect();
-        ids.sort_by_key(|&id| (entries[id].merit(), id));
+        ids.order_by_key(|&id| (entries[id].merit(), id));
 
         // An example carries no caveat, so it must have none that the defect lacks.
         ids.retain(|&id| entries[id].doubt() <= entries[self.best].doubt());
@@ -182,7 +183,7 @@ impl Grouping {
     fn of_reduced(entries: &[Entry]) -> Self {
         let mut reduced: Vec<usize> =
             (0..entries.len()).filter(|&id| entries[id].counts_as_reduced()).collect();
-        reduced.sort_by_key(|&id| {
+        reduced.order_by_key(|&id| {
             let entry = &entries[id];
             let signature = entry.signature();
             let runs_several_changes =
@@ -198,7 +199,7 @@ impl Grouping {
 
     /// Groups candidates that have evidence but no cause, as if they were reduced.
     pub(super) fn of_unreduced(mut ids: Vec<usize>, entries: &[Entry]) -> Self {
-        ids.sort_by_key(|&id| {
+        ids.order_by_key(|&id| {
             let entry = &entries[id];
             (entry.signature().map(Signature::vagueness), entry.tokens, id)
         });

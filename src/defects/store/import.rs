@@ -17,6 +17,7 @@ use crate::defects::known::Pattern;
 use crate::defects::oracle::judge::digest_script;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::Script;
+use msf_support::order::Order;
 
 /// Copies what the `others` found out about the same scripts, as far as it holds under our limits.
 /// The caller has checked that the solvers have the same names. `known` are our known patterns.
@@ -205,7 +206,7 @@ fn find_unconfirmed(store: &Store) -> Vec<&Entry> {
     let hidden = store.defects().flat_map(|cause| cause.hidden_regressions(&store.entries));
     open.extend(hidden.map(|id| &store.entries[id]));
 
-    open.sort_by_key(|entry| !entry.counts_as_reduced());
+    open.order_by_key(|entry| !entry.counts_as_reduced());
     open
 }
 

@@ -18,6 +18,7 @@ use super::signature::Signature;
 use super::state::Store;
 use super::steps::{Occasion, Step, Uncertainty};
 use crate::defects::reports::Doubt;
+use msf_support::order::Order;
 
 /// Scripts from `--known` that are narrowed for each cause before it is confirmed. A night leaves
 /// thousands.
@@ -113,7 +114,7 @@ impl Pending<'_> {
 
         match step {
             Step::Reduce(Occasion::Unfinished | Occasion::Example | Occasion::Spare) => {}
-            Step::Reduce(_) => ids.sort_by_key(|&id| {
+            Step::Reduce(_) => ids.order_by_key(|&id| {
                 let entry = self.entry(id);
                 let simplicity = entry.signature().map(|it| (it.vagueness(), entry.tokens));
                 (entry.found.is_aside(), entry.merit(), simplicity, id)
@@ -235,7 +236,7 @@ impl Pending<'_> {
             Occasion::Spare => {
                 let mut causes: Vec<&Cause> =
                     store.grouping.causes.iter().filter(|it| it.key.is_some()).collect();
-                causes.sort_by_key(|cause| cause.reduced.len());
+                causes.order_by_key(|cause| cause.reduced.len());
                 causes.into_iter().filter_map(|cause| cause.unreduced_ids().last()).collect()
             }
         }

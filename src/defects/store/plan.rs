@@ -6,6 +6,7 @@ use super::reuse::ProbableMembers;
 use super::state::Store;
 use super::steps::{Hearing, Occasion, Step, Uncertainty};
 use crate::defects::reports::expenses::Purpose;
+use msf_support::order::Order;
 
 /// While a search runs, the steps that mostly repeat what is known, or that lead to a defect that
 /// is ranked last, may take this share of its solver time.
@@ -164,7 +165,7 @@ impl Plan {
 
         // Answers come first only when the other steps have kept them from their share.
         let limit = store.setting().conditions.limit_seconds;
-        steps.sort_by_key(|&step| unused_share(store, step, seconds) <= limit);
+        steps.order_by_key(|&step| unused_share(store, step, seconds) <= limit);
         Plan {
             steps,
             left: f64::INFINITY,
@@ -185,11 +186,11 @@ impl Plan {
             if examiner.diagnoses() { DIAGNOSIS_SECONDS } else { longest_reduction(store) };
         let mut steps = order_steps(store, attribution.min(left / 4.0));
         steps.retain(|step| goal.needs(*step) && left > 0.0);
-        steps.sort_by_key(|&step| unused_share(store, step, 0.0) <= 0.0);
+        steps.order_by_key(|&step| unused_share(store, step, 0.0) <= 0.0);
 
         // A confirmation that the budget will likely stop must not take the time of other steps.
         if left < store.setting().conditions.confirm_limit_seconds {
-            steps.sort_by_key(|step| step.purpose() == Purpose::Confirmation);
+            steps.order_by_key(|step| step.purpose() == Purpose::Confirmation);
         }
         Plan { steps, left, generation: u32::MAX, probable: ProbableMembers::Checked }
     }
@@ -222,7 +223,7 @@ impl Plan {
     /// Each report is completed before the next reduction begins, for a search whose queue of new
     /// causes never ends.
     pub(crate) fn explaining_first(mut self) -> Self {
-        self.steps.sort_by_key(|it| !matches!(it, Step::Confirm | Step::Locate | Step::Explain));
+        self.steps.order_by_key(|it| !matches!(it, Step::Confirm | Step::Locate | Step::Explain));
         self
     }
 
@@ -297,7 +298,7 @@ impl Goal {
 fn order_steps(store: &Store, most_attribution: f64) -> Vec<Step> {
     let mut steps = PRIORITY.to_vec();
     if store.attribution_seconds > most_attribution {
-        steps.sort_by_key(|step| !step.makes_defect());
+        steps.order_by_key(|step| !step.makes_defect());
     }
     steps
 }

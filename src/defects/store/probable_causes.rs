@@ -21,6 +21,7 @@ use super::operators::{is_predicate, is_specific};
 use super::signature::Signature;
 use crate::defects::explain::Component;
 use crate::defects::oracle::theory::Theory;
+use msf_support::order::Order;
 
 /// The probable members of a defect that its sample has.
 pub(super) const MOST_PROBABLE: usize = 50;
@@ -267,7 +268,7 @@ fn fits(entry: &Entry, voter: &Entry, cause: Option<&Cause>) -> bool {
 /// comes first.
 pub(super) fn choose_varied(ids: &[usize], count: usize, entries: &[Entry]) -> Vec<usize> {
     let mut left: Vec<(usize, f32)> = ids.iter().map(|&id| (id, f32::INFINITY)).collect();
-    left.sort_by_key(|&(id, _)| std::cmp::Reverse((entries[id].tokens, id)));
+    left.order_by_key(|&(id, _)| std::cmp::Reverse((entries[id].tokens, id)));
 
     let mut chosen = Vec::new();
     while chosen.len() < count

@@ -20,6 +20,7 @@ use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::sort::Sort;
 use msf_smt::smtlib::term::TermId;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
 use msf_support::random::{FuzzRng, choose_front};
 
 /// The operator under which a run records a probe.
@@ -208,7 +209,7 @@ impl Prober {
                 turns.push_back((queue, taken));
             }
         }
-        probes.sort_by_key(Script::tokens);
+        probes.order_by_key(Script::tokens);
         Ok(probes)
     }
 }

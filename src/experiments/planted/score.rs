@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::experiments::tables::Table;
+use msf_support::order::Order;
 
 /// The causes of a script: each plant that alone keeps it slow, else one smallest set of plants,
 /// joined by `+`.
@@ -39,7 +40,7 @@ impl Score {
         // A script with several causes counts for one that is reported anyway, so that it never
         // adds a cause.
         let mut ordered: Vec<&Labelled> = defects.iter().collect();
-        ordered.sort_by_key(|defect| defect.label.len());
+        ordered.order_by_key(|defect| defect.label.len());
         let mut causes: BTreeMap<String, f64> = BTreeMap::new();
         for Labelled { label, seconds, .. } in ordered {
             if let Some(cause) =

@@ -14,6 +14,7 @@ use crate::experiments::scored::{self, RUN, TIMES};
 use crate::experiments::task::TaskRun;
 use msf_smt::generator::general::parts::ALL;
 use msf_smt::smtlib::script::Script;
+use msf_support::order::Order;
 use msf_support::storage::names::{DEFECTS, REDUCED};
 use msf_support::storage::{read_json, write_atomically};
 
@@ -105,7 +106,7 @@ fn defects(root: &Path, run: &TaskRun<'_>) -> anyhow::Result<Vec<Defect>> {
         defects.push(Defect { name, seconds, reduced: run.jobs.script(&reduced)?, others });
     }
 
-    defects.sort_by(|one, other| one.seconds.total_cmp(&other.seconds));
+    defects.order_by(|one, other| one.seconds.total_cmp(&other.seconds));
     Ok(defects)
 }
 

@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use anyhow::{Context, ensure};
 use parking_lot::Mutex;
-use rayon::prelude::*;
 
 use super::Searches;
 use crate::experiments::task::{Suspects, TaskRun};
@@ -20,6 +19,7 @@ use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::evaluate::time;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::profile::SolverSpec;
+use msf_support::parallel;
 use msf_support::stderr::progress;
 use msf_support::storage::{RecordError, RunDirectory, names};
 use msf_support::threads::thread_pool;
@@ -82,9 +82,7 @@ fn measure(run: &TaskRun<'_>, limit: Duration) -> anyhow::Result<()> {
         );
         Ok(results.lock().add(row)?)
     };
-    // Free threads take the next member, because the times range from milliseconds to the limit.
-    thread_pool(run.threads.get())?
-        .install(|| members.into_iter().par_bridge().try_for_each(measure_member))
+    thread_pool(run.threads.get())?.install(|| parallel::try_map(members, measure_member).map(drop))
 }
 
 fn read_member(path: &Path, target: &Solver) -> anyhow::Result<Script> {

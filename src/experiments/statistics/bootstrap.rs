@@ -4,6 +4,7 @@ use rand::{RngExt, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
 use super::quantile::{median, of_sorted};
+use msf_support::order::Order;
 
 /// Samples that are drawn: enough for two stable digits of a 95 % interval.
 const RESAMPLES: usize = 10_000;
@@ -33,7 +34,7 @@ pub(crate) fn median_interval(values: &[f64]) -> Option<Interval> {
             median(&drawn)
         })
         .collect();
-    medians.sort_by(f64::total_cmp);
+    medians.order_by(f64::total_cmp);
     Some(Interval { low: of_sorted(&medians, 0.025)?, high: of_sorted(&medians, 0.975)? })
 }
 

@@ -1,5 +1,7 @@
 //! Mean, median and quantiles of a sample.
 
+use msf_support::order::Order;
+
 /// The arithmetic mean; `None` of nothing.
 pub(crate) fn mean(values: &[f64]) -> Option<f64> {
     (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
@@ -14,7 +16,7 @@ pub(crate) fn median(values: &[f64]) -> Option<f64> {
 /// Fan's type 7, the default of R and `NumPy`); `None` of nothing.
 pub(crate) fn quantile(values: &[f64], share: f64) -> Option<f64> {
     let mut sorted = values.to_vec();
-    sorted.sort_by(f64::total_cmp);
+    sorted.order_by(f64::total_cmp);
     of_sorted(&sorted, share)
 }
 

@@ -3,6 +3,8 @@
 use statrs::stats_tests::Alternative;
 use statrs::stats_tests::mannwhitneyu::{MannWhitneyUMethod, mannwhitneyu};
 
+use msf_support::order::Order;
+
 /// The result of a two-sided Mann-Whitney U test.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct RankSum {
@@ -37,7 +39,7 @@ pub(crate) fn rank_sum(xs: &[f64], ys: &[f64]) -> Option<RankSum> {
 
 fn has_ties(xs: &[f64], ys: &[f64]) -> bool {
     let mut all = [xs, ys].concat();
-    all.sort_by(f64::total_cmp);
+    all.order_by(f64::total_cmp);
     all.windows(2).any(|pair| pair[0] == pair[1])
 }
 
@@ -63,7 +65,7 @@ fn exact_tail(u: usize, n: usize, m: usize) -> f64 {
 /// before, in the order given.
 pub(crate) fn holm(ps: &[f64]) -> Vec<f64> {
     let mut order: Vec<usize> = (0..ps.len()).collect();
-    order.sort_by(|&one, &other| ps[one].total_cmp(&ps[other]));
+    order.order_by(|&one, &other| ps[one].total_cmp(&ps[other]));
     let mut corrected = vec![0.0; ps.len()];
     let mut largest: f64 = 0.0;
     for (rank, &index) in order.iter().enumerate() {

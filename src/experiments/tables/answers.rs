@@ -8,6 +8,7 @@ use crate::experiments::{
     Arm, ExperimentError, ExperimentFolder, HuntRun, Hunts, Plan, Published, PublishedSolver, Task,
 };
 use msf_solvers::solver::profile::SolverSpec;
+use msf_support::order::Order;
 
 /// The finished hunts of an experiment that compares solvers.
 #[derive(Clone, Debug)]
@@ -73,7 +74,7 @@ impl<'a> Answered<'a> {
             .collect();
         names.sort_unstable();
         names.dedup();
-        names.sort_by_key(|name| self.solvers.iter().position(|spec| is_of(spec, name)));
+        names.order_by_key(|name| self.solvers.iter().position(|spec| is_of(spec, name)));
         names
     }
 

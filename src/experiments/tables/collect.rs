@@ -1,11 +1,13 @@
 //! The finished searches of an experiment, by arm.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use super::filling::Filling;
 use super::layout::Table;
 use super::measure::{MEASURES, Measure, TRIAGE_MEASURES, of_census};
 use crate::experiments::{Arm, ExperimentError, ExperimentFolder, Plan, RunMeasures, Searches};
+use crate::fuzzing::record::count_build_lines;
 
 /// The finished runs of one arm.
 #[derive(Clone, Debug)]
@@ -46,8 +48,17 @@ impl<'a> Collected<'a> {
         let plan = &folder.plan;
         let mut arms: Vec<ArmRuns<'_>> =
             plan.arms.iter().map(|arm| ArmRuns { arm, runs: Vec::new() }).collect();
+        let mut builds = BTreeMap::new();
         for task in folder.finished_tasks()? {
             let root = folder.run_of(&task);
+            // Arms may name solvers of their own. Those that name the same must have one build.
+            let solver = (&task.arm.settings.target, &task.arm.settings.instrumented);
+            if let Some(lines) = count_build_lines(&root)
+                && *builds.entry(solver).or_insert(lines) != lines
+            {
+                return Err(ExperimentError::Mixed { path: root });
+            }
+
             let measures = RunMeasures::read(&root)?;
             if let Some(own) = arms.iter_mut().find(|each| each.arm.name == task.arm.name) {
                 own.runs.push((task.repeat, root, measures));

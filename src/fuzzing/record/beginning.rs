@@ -98,6 +98,13 @@ pub(crate) fn read_lines(root: &Path) -> Result<LineTable, RecordError> {
     }
 }
 
+/// How many lines the run's instrumented build has. Two builds of one solver differ in that if
+/// their compilers or recipes do, and their coverage is then not comparable. None of a run without
+/// such a build, or without its table.
+pub(crate) fn count_build_lines(root: &Path) -> Option<usize> {
+    read_lines(root).ok().map(|table| table.line_of_slot.len()).filter(|&lines| lines > 0)
+}
+
 /// The names and texts of a run's seeds.
 pub(crate) fn read_seeds(root: &Path) -> Result<Vec<(String, String)>, RecordError> {
     let path = root.join(names::OBSERVATIONS).join(SEEDS);

@@ -23,7 +23,7 @@ mod scripts;
 mod traces;
 
 pub(crate) use beginning::check_screening;
-pub(crate) use beginning::{read_environment, read_lines, read_seeds};
+pub(crate) use beginning::{count_build_lines, read_environment, read_lines, read_seeds};
 pub(crate) use checkpoint::Checkpoint;
 pub(crate) use copy::{copy, copy_candidates, copy_search};
 

@@ -9,6 +9,7 @@ use serde::Deserialize;
 use super::checkpoint::Checkpoint;
 use super::format::{DefectRecord, DefectState, Spent, Summary};
 use crate::defects::store::views::{RECORD, RUNS, SCRIPT};
+use msf_support::order::Order;
 use msf_support::storage::{RecordError, names, read_json};
 
 /// The summary of a run; `None` while it has none.
@@ -118,7 +119,7 @@ pub(crate) fn read_records(root: &Path) -> Result<Vec<(PathBuf, DefectRecord)>, 
             records.push((folder, record));
         }
     }
-    records.sort_by_key(|(_, record)| record.number);
+    records.order_by_key(|(_, record)| record.number);
     Ok(records)
 }
 

@@ -13,6 +13,7 @@ use msf_support::random::FuzzRng;
 use super::ledger::{cost, is_candidate};
 use super::population::Known;
 use super::setup::Setup;
+use msf_support::order::Order;
 
 #[derive(Debug)]
 pub(super) struct Exploration {
@@ -107,7 +108,7 @@ impl Exploration {
             reached: self.reach.has_function(address),
         };
         let mut rows: Vec<ChangedRow> = code.changed.as_ref()?.iter().map(row).collect();
-        rows.sort_by(|one, other| {
+        rows.order_by(|one, other| {
             (one.reached, &one.function).cmp(&(other.reached, &other.function))
         });
         Some(rows)

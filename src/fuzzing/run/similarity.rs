@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use rayon::prelude::*;
 use rustc_hash::FxHashMap;
 
 use super::error::FuzzRunError;
@@ -12,6 +11,7 @@ use super::retrace::{Retraced, retrace};
 use super::setup::Setup;
 use crate::fuzzing::record::{Recorder, Similarities};
 use msf_solvers::trace::similarity;
+use msf_support::parallel;
 use msf_support::storage::RecordError;
 
 /// Similarities by pairs of scripts' numbers, the lower first.
@@ -61,8 +61,7 @@ impl SimilarityCache {
             Some(value) => Ok((*key, value)),
             None => Err(RecordError::NoSimilarity { path: log.path(), one: key.0, other: key.1 }),
         };
-        let each = missing.par_iter().map(compute);
-        let computed: Vec<_> = setup.pool.install(|| each.collect::<Result<_, RecordError>>())?;
+        let computed = setup.pool.install(|| parallel::try_map(&missing, compute))?;
         self.used.extend(computed.iter().copied());
         self.pairs.extend(computed);
         Ok(())

@@ -13,6 +13,7 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::EvaluateError;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
 
 /// The last limit is the run's divided by this. Many candidates are answered within the whole
 /// limit after all, but a longer run would slow every search.
@@ -97,7 +98,7 @@ impl ScreeningLimits {
     /// The limits for these CPU seconds and counts of work of the target, and this quickest run of
     /// the references.
     fn fitted(mut runs: Vec<(f64, Option<u64>)>, of_references: Duration, limit: Duration) -> Self {
-        runs.sort_by(|one, other| one.0.total_cmp(&other.0));
+        runs.order_by(|one, other| one.0.total_cmp(&other.0));
         let [start, median] =
             [0, runs.len() / 2].map(|place| runs.get(place).map_or(0.0, |(seconds, _)| *seconds));
         let first = milliseconds(FACTOR * median).max(SHORTEST_FIRST);

@@ -7,6 +7,7 @@ use std::path::Path;
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::planted::{Begun, Planted, names, search_name};
 use crate::experiments::{self, ExperimentError, ExperimentFolder, scored};
+use msf_support::order::Order;
 use msf_support::storage::{read_json, version};
 
 pub(crate) fn is_planted_without_plan(root: &Path) -> bool {
@@ -48,7 +49,7 @@ pub(super) fn read(root: &Path) -> Result<ExperimentFolder, ExperimentError> {
         }
     }
     for (place, list) in [&mut sets, &mut searches].into_iter().enumerate() {
-        list.sort_by_key(|name| {
+        list.order_by_key(|name| {
             column(place).position(|listed| listed == name).unwrap_or(usize::MAX)
         });
     }

@@ -19,6 +19,7 @@ use crate::fuzzing::search::nsga2::Ranked;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::behaviour::Behaviour;
 use msf_solvers::evaluate::evaluation::{BredScript, Evaluated, Origin, ScriptId};
+use msf_support::order::Order;
 use msf_support::storage::{RecordError, RunDirectory, names, read_sound_rows};
 
 /// Moves the checkpoint of the run in `directory` behind its last evaluation, unless the ordinary
@@ -174,7 +175,7 @@ impl FuzzRun<'_> {
                 && kept.survivors.as_ref().is_none_or(|ids| ids.contains(&bred.id.0))
         };
         let mut best: Vec<usize> = (0..contenders.len()).filter(may_survive).collect();
-        best.sort_by_key(|&index| ranked[index].rank);
+        best.order_by_key(|&index| ranked[index].rank);
         for index in best.into_iter().take(if kept.survivors.is_some() { usize::MAX } else { size })
         {
             ranked[index].survives = true;

@@ -10,6 +10,7 @@ use super::chart::{Entry, LETTER, MARGIN, draw_legend};
 use super::letters::{LINE_SPACING, letters};
 use super::palette::{Ink, Shape, Stroke};
 use super::scale::{Layout, Scale};
+use msf_support::order::Order;
 
 /// The angle by which the box is turned about its vertical axis, and the one from which it is seen,
 /// radians.
@@ -88,7 +89,7 @@ pub(crate) fn draw(
     canvas.text_upwards(((x - 40.0).max(LETTER), y), titles[2], LETTER);
 
     let distance = |[x, y, _]: [f64; 3]| y * YAW.cos() - x * YAW.sin();
-    points.sort_by(|one, other| distance(other.at).total_cmp(&distance(one.at)));
+    points.order_by(|one, other| distance(other.at).total_cmp(&distance(one.at)));
     for SpacePoint { at: [x, y, z], .. } in &points {
         let stem = Stroke { opacity: 0.55, ..Stroke::solid(Ink::Muted, 0.8) };
         draw_line(plot, vec![place([*x, *y, *z]), place([*x, *y, 0.0])], stem);

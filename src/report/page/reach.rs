@@ -10,6 +10,7 @@ use crate::fuzzing::record::format::ChangedRow;
 use crate::report::error::ReportError;
 use crate::report::escape::join;
 use crate::report::study::Run;
+use msf_support::order::Order;
 use msf_support::storage::{names, read_rows};
 
 const MOST_LISTED: usize = 200;
@@ -52,7 +53,7 @@ fn largest_scopes<'a>(functions: impl Iterator<Item = &'a str>) -> Vec<Markup> {
         *counts.entry(scope).or_default() += 1;
     }
     let mut counts: Vec<_> = counts.into_iter().collect();
-    counts.sort_by_key(|&(_, count)| Reverse(count));
+    counts.order_by_key(|&(_, count)| Reverse(count));
     counts
         .iter()
         .take(MOST_SCOPES)

@@ -15,6 +15,7 @@ use crate::report::figure::scale::{grouped, short};
 use crate::report::study::{Arm, Run, Study};
 use msf_solvers::solver::answer::Answer;
 use msf_support::number::counted;
+use msf_support::order::Order;
 
 /// More invalid evaluations than this share are worth a warning.
 const MANY_INVALID: f64 = 0.1;
@@ -372,7 +373,7 @@ fn render_arms(study: &Study) -> Markup {
 fn spread(places: usize, of: fn(&Run) -> Option<f64>) -> impl Fn(&Arm) -> Cell {
     move |arm| {
         let mut values: Vec<f64> = arm.runs.iter().filter_map(of).collect();
-        values.sort_by(f64::total_cmp);
+        values.order_by(f64::total_cmp);
         let Some(median) = median(&values) else { return Cell::missing() };
 
         let range = match values[..] {

@@ -9,6 +9,7 @@ use crate::report::figure::palette::{Ink, Stroke};
 use crate::report::figure::{Data, Figure};
 use crate::report::series::shares::Shares;
 use crate::report::study::{Arm, Run, Study};
+use msf_support::order::Order;
 
 /// The runs of an arm that are drawn.
 const MOST_PANELS: usize = 5;
@@ -53,7 +54,7 @@ fn ranked(study: &Study) -> Vec<&str> {
         }
     }
     let mut names: Vec<&str> = totals.keys().copied().collect();
-    names.sort_by(|one, other| totals[other].total_cmp(&totals[one]));
+    names.order_by(|one, other| totals[other].total_cmp(&totals[one]));
     names
 }
 

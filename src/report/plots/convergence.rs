@@ -10,6 +10,7 @@ use crate::report::figure::scale::Scale;
 use crate::report::figure::{Data, Figure};
 use crate::report::series::{Band, Steps, band, band_of_all};
 use crate::report::study::{Arm, Run, Study};
+use msf_support::order::Order;
 
 /// Places of the common grid.
 const GRID: u32 = 240;
@@ -298,7 +299,7 @@ fn curves(study: &Study, quantity: &Quantity) -> Vec<Vec<Band>> {
     // A single run's own steps are exact.
     if !quantity.is_by_generation() && curves.iter().all(|arm| arm.len() == 1) {
         grid.extend(curves.iter().flatten().flatten().map(|(place, _)| *place));
-        grid.sort_by(f64::total_cmp);
+        grid.order_by(f64::total_cmp);
         grid.dedup();
     }
 

@@ -6,6 +6,7 @@ use crate::report::figure::canvas::{Align, Canvas, Drawing};
 use crate::report::figure::letters::text_width;
 use crate::report::figure::palette::{Ink, Stroke};
 use crate::report::figure::{Data, Figure};
+use msf_support::order::Order;
 
 /// A cell's width and height, figure units.
 const CELL: (f64, f64) = (92.0, 26.0);
@@ -42,7 +43,7 @@ pub(in crate::report) fn heat_map(matrix: &Matrix) -> Figure {
 fn choose_rows(matrix: &Matrix) -> Vec<&Row> {
     let mut rows: Vec<&Row> = matrix.rows.iter().collect();
     if rows.len() > MOST_ROWS {
-        rows.sort_by_key(|row| (!row.regressed, row.first_bad.is_none()));
+        rows.order_by_key(|row| (!row.regressed, row.first_bad.is_none()));
         rows.truncate(MOST_ROWS);
     }
     rows

@@ -19,6 +19,7 @@ use super::figure::palette::{Ink, Shape, Stroke, dash};
 use super::figure::scale::short;
 use super::study::Study;
 use msf_support::number::counted;
+use msf_support::order::Order;
 
 /// Times below this are drawn at it, CPU seconds: the clock does not tell them apart.
 const LEAST: f64 = 0.001;
@@ -97,7 +98,7 @@ fn pooled(study: &Study) -> String {
 /// The different limits, in ascending order.
 fn distinct_limits(limits: impl Iterator<Item = f64>) -> Vec<f64> {
     let mut limits: Vec<f64> = limits.collect();
-    limits.sort_by(f64::total_cmp);
+    limits.order_by(f64::total_cmp);
     limits.dedup();
     limits
 }

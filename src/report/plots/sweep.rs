@@ -10,6 +10,7 @@ use crate::report::figure::scale::{Layout, Scale, short};
 use crate::report::figure::{Data, Figure};
 use crate::report::study::{Arm, Run, Study};
 use msf_support::duration::parse_duration;
+use msf_support::order::Order;
 
 /// The paper's population, which is the baseline unless the experiment has another.
 const PAPER: u32 = 40;
@@ -183,7 +184,7 @@ fn draw(
     }
 
     for (line, mut points) in medians.into_iter().enumerate().filter(|_| !has_names) {
-        points.sort_by(|one, other| one.0.total_cmp(&other.0));
+        points.order_by(|one, other| one.0.total_cmp(&other.0));
         chart.line(&points, arm_stroke(line));
     }
     chart.finish()

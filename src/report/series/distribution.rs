@@ -1,12 +1,14 @@
 //! Distributions of solving times, in which a script that was not solved counts too.
 
+use msf_support::order::Order;
+
 /// The cumulative distribution of solving times, as in the paper's Fig. 3: the share of all `count`
 /// scripts that were solved within a time. `solved` are the times of those that were; the rest
 /// makes the curve end below 1. A step function: (time, the share from there on), with one corner
 /// for each time.
 pub(crate) fn cdf(solved: &[f64], count: usize) -> Vec<(f64, f64)> {
     let mut times = solved.to_vec();
-    times.sort_by(f64::total_cmp);
+    times.order_by(f64::total_cmp);
     let mut corners: Vec<(f64, f64)> = Vec::new();
     for (index, time) in times.iter().enumerate() {
         let share = (index + 1) as f64 / count.max(1) as f64;
@@ -33,7 +35,7 @@ pub(crate) fn cdf_line(corners: &[(f64, f64)], start: f64, end: f64) -> Vec<(f64
 /// The cactus plot's points: (n, the time within which n scripts were solved, each for itself).
 pub(crate) fn cactus(solved: &[f64]) -> Vec<(f64, f64)> {
     let mut times = solved.to_vec();
-    times.sort_by(f64::total_cmp);
+    times.order_by(f64::total_cmp);
     times.into_iter().enumerate().map(|(index, time)| ((index + 1) as f64, time)).collect()
 }
 

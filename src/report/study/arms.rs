@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use super::run::Run;
-use super::settings::name_differences;
+use super::settings::{Conditions, name_differences};
 use crate::defects::reports::names::short_name;
 use crate::defects::results::{PathKind, entries, name_of};
 use crate::experiments::tables::label::without_math;
@@ -13,6 +13,7 @@ use crate::experiments::{ExperimentError, ExperimentFolder, names as layout, sho
 use crate::fuzzing::config::RunConfig;
 use crate::report::error::ReportError;
 use crate::report::figure::letters::can_draw;
+use msf_support::order::Order;
 use msf_support::storage::{RecordError, RunDirectory, names, version};
 
 /// The most characters of a label that leave room for the plot below its legend.
@@ -141,7 +142,7 @@ impl Study {
             let config = &arm.runs[0].config;
             let resized = RunConfig { population: first.population, ..config.clone() };
             if has_populations
-                && name_differences(&[(&first, None), (&resized, None)])[0].is_empty()
+                && name_differences(&[&first, &resized].map(Conditions::from))[0].is_empty()
             {
                 arm.swept.insert("population".into(), config.population.to_string());
             }
@@ -178,12 +179,15 @@ impl Study {
     /// Runs are no repeats of each other if their settings differ.
     fn split_by_settings(&mut self) {
         for arm in std::mem::take(&mut self.arms) {
-            let count_jobs = |run: &Run| run.environment.as_ref().map(|it| it.jobs);
-            let configs: Vec<_> =
-                arm.runs.iter().map(|run| (&run.config, count_jobs(run))).collect();
-            let shown = shown_name(&arm.name, Some(configs[0].0.variant));
+            let conditions = arm.runs.iter().map(|run| Conditions {
+                config: &run.config,
+                jobs: run.environment.as_ref().map(|it| it.jobs),
+                build_lines: run.build_lines,
+            });
+            let conditions: Vec<_> = conditions.collect();
+            let shown = shown_name(&arm.name, Some(conditions[0].config.variant));
 
-            for (differences, run) in name_differences(&configs).into_iter().zip(arm.runs) {
+            for (differences, run) in name_differences(&conditions).into_iter().zip(arm.runs) {
                 if differences.is_empty() {
                     self.add(arm.name.clone(), run);
                 } else {
@@ -208,7 +212,7 @@ impl Study {
             }
             let place =
                 |arm: &PathBuf| planned.plan.arms.iter().position(|own| own.name == name_of(arm));
-            arms.sort_by_key(|arm| place(arm).unwrap_or(usize::MAX));
+            arms.order_by_key(|arm| place(arm).unwrap_or(usize::MAX));
             self.experiments.push(Experiment { folder: planned, path, text });
         }
         let mut found = false;

@@ -15,13 +15,14 @@ use crate::fuzzing::record::format::{
     BlocksRow, DefectState, Environment, EvaluationRow, FrontRow, GenerationRow, ResultRow, Summary,
 };
 use crate::fuzzing::record::{
-    RecordedDefect, read_defects, read_environment, read_members, read_summary,
+    RecordedDefect, count_build_lines, read_defects, read_environment, read_members, read_summary,
 };
 use crate::migrations::read_config;
 use crate::report::error::ReportError;
 use crate::report::series::shares::{Shares, shares};
 use msf_solvers::evaluate::runtime::{is_solved_as_recorded, ran_out_as_recorded};
 use msf_solvers::solver::answer::Answer;
+use msf_support::order::Order;
 use msf_support::storage::{RecordError, names, read_json, read_rows, version};
 
 /// A run as it is recorded so far.
@@ -62,6 +63,8 @@ pub(crate) struct Run {
     /// When it confirmed its defects itself.
     pub confirmed: Option<Discovery>,
     by_id: BTreeMap<u32, usize>,
+    /// The lines of its instrumented build, if it has one.
+    pub(super) build_lines: Option<usize>,
     /// Its label as the page shows it, in which the paper's search is `paper`.
     pub(in crate::report) name: String,
     /// Over all evaluations.
@@ -150,6 +153,7 @@ impl Run {
             environment,
             summary,
             by_id,
+            build_lines: count_build_lines(root),
             sums,
             stride,
             config,
@@ -249,7 +253,7 @@ impl Run {
 /// The measured members by number: with several jobs, the file's order is a matter of chance.
 fn result_set(root: &Path) -> Result<Vec<ResultRow>, ReportError> {
     let mut rows: Vec<ResultRow> = read_rows(&root.join(names::RESULT_SET))?;
-    rows.sort_by_key(|row| row.id);
+    rows.order_by_key(|row| row.id);
     Ok(rows)
 }
 

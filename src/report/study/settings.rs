@@ -7,20 +7,37 @@ use crate::experiments::grid::{flatten, in_words};
 use crate::fuzzing::config::{RunConfig, RunOptions};
 
 /// Keys whose default follows from another key, which then says enough.
-const FOLLOWERS: [(&str, &str); 5] = [
+const FOLLOWERS: [(&str, &str); 7] = [
     ("confirm.limit", "limit"),
     ("observe-limit", "limit"),
     ("observe.soft-limit", "limit"),
     ("observe.soft-limit", "target"),
     ("instrumented", "target"),
+    (BUILD_LINES, "target"),
+    (BUILD_LINES, "instrumented"),
 ];
+
+const BUILD_LINES: &str = "lines of the build";
 
 type Settings = BTreeMap<String, String>;
 
-/// For each run, its values of the settings in which any two differ, such as `mutation 0.75`. A run
-/// is its configuration and its jobs.
-pub(super) fn name_differences(runs: &[(&RunConfig, Option<usize>)]) -> Vec<String> {
-    let all: Vec<Settings> = runs.iter().map(|&(it, jobs)| list_settings(it, jobs)).collect();
+/// All that must be equal in runs that are repeats of each other.
+#[derive(Clone, Copy)]
+pub(super) struct Conditions<'a> {
+    pub(super) config: &'a RunConfig,
+    pub(super) jobs: Option<usize>,
+    pub(super) build_lines: Option<usize>,
+}
+
+impl<'a> From<&'a RunConfig> for Conditions<'a> {
+    fn from(config: &'a RunConfig) -> Self {
+        Conditions { config, jobs: None, build_lines: None }
+    }
+}
+
+/// For each run, its values of the settings in which any two differ, such as `mutation 0.75`.
+pub(super) fn name_differences(runs: &[Conditions<'_>]) -> Vec<String> {
+    let all: Vec<Settings> = runs.iter().copied().map(list_settings).collect();
     let follows = |key: &str, leader: &str| {
         let mut seen = BTreeMap::new();
         all.iter().all(|it| *seen.entry(it.get(leader)).or_insert(it.get(key)) == it.get(key))
@@ -45,7 +62,7 @@ pub(super) fn name_differences(runs: &[(&RunConfig, Option<usize>)]) -> Vec<Stri
 }
 
 /// The keys of `config.toml`, without the seed and without what a run has found out itself.
-fn list_settings(config: &RunConfig, jobs: Option<usize>) -> Settings {
+fn list_settings(Conditions { config, jobs, build_lines }: Conditions<'_>) -> Settings {
     let chosen = RunOptions {
         seed: None,
         known: None,
@@ -61,7 +78,8 @@ fn list_settings(config: &RunConfig, jobs: Option<usize>) -> Settings {
 
     // Further jobs get more out of a budget of elapsed time, but not out of any other bound.
     let jobs = config.stop.budget.and(jobs).map(|it| ("jobs".to_owned(), it.to_string()));
-    settings.chain(jobs).collect()
+    let build_lines = build_lines.map(|it| (BUILD_LINES.to_owned(), it.to_string()));
+    settings.chain(jobs).chain(build_lines).collect()
 }
 
 #[cfg(test)]
@@ -72,7 +90,8 @@ mod tests {
     fn only_the_settings_that_differ_are_named() {
         let name = |texts: [&str; 2]| {
             let configs = texts.map(|it| RunConfig::resolve(toml::from_str(it).unwrap()).unwrap());
-            name_differences(&[(&configs[0], Some(1)), (&configs[1], Some(8))])
+            let with_jobs = |config, jobs| Conditions { config, jobs, build_lines: None };
+            name_differences(&[with_jobs(&configs[0], Some(1)), with_jobs(&configs[1], Some(8))])
         };
 
         assert_eq!(name(["seed = 1", "seed = 2"]), ["", ""]);
@@ -82,6 +101,18 @@ mod tests {
         assert_eq!(
             name(["mutation = 0.75", "generations = 3"]),
             ["no generations; mutation 0.75", "generations 3; mutation 0.25"]
+        );
+    }
+
+    #[test]
+    fn runs_on_two_builds_of_one_instrumented_solver_are_no_repeats() {
+        let config = RunConfig::resolve(RunOptions::default()).unwrap();
+        let on = |lines| Conditions { build_lines: Some(lines), ..Conditions::from(&config) };
+
+        assert_eq!(name_differences(&[on(7), on(7)]), ["", ""]);
+        assert_eq!(
+            name_differences(&[on(7), on(8)]),
+            ["lines of the build 7", "lines of the build 8"]
         );
     }
 }

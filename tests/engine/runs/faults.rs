@@ -15,7 +15,7 @@ use crate::fuzzing::run::{FuzzRunError, Report};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use std::os::unix::process::ExitStatusExt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{ExitStatus, Stdio};
 
 /// Names the run directory for the child process.
@@ -48,11 +48,9 @@ fn go_on(root: &Path) -> Result<Report, FuzzRunError> {
     }
 }
 
-/// Not a test by itself: what the child process does.
-#[test]
-fn child() {
-    let Some(root) = std::env::var_os(VARIABLE).map(PathBuf::from) else { return };
-    std::process::exit(match go_on(&root) {
+/// What the child process does.
+fn go_on_and_exit(root: &Path) -> ! {
+    std::process::exit(match go_on(root) {
         Ok(_) => 0,
         Err(FuzzRunError::Record(error)) if error.is_write() => NOT_WRITTEN,
         Err(error) => panic!("{error}"),
@@ -60,7 +58,8 @@ fn child() {
 }
 
 fn with_fault(root: &Path, at: u32, kind: Kind) -> ExitStatus {
-    let mut command = own_process::running(module_path!(), "child");
+    let mut command =
+        own_process::running(module_path!(), "a_run_goes_on_after_a_kill_at_any_change");
     command.args(["--nocapture"]).env(VARIABLE, root).stdout(Stdio::null());
     at_change(&mut command, root.parent().unwrap(), at, kind);
     command.status().unwrap()
@@ -143,5 +142,8 @@ fn a_run_goes_on_after_rights_that_are_lost_at_any_change() {
 
 #[test]
 fn a_run_goes_on_after_a_kill_at_any_change() {
+    if let Some(root) = std::env::var_os(VARIABLE) {
+        go_on_and_exit(Path::new(&root));
+    }
     each_change(Kind::Kill, |status| status.signal() == Some(9));
 }

@@ -6,7 +6,7 @@ use crate::engine_tests::support::waiting::runs_after;
 use crate::engine_tests::teacher::Teacher;
 use crate::fuzzing::record::{ObservationLog, read_lessons};
 use crate::fuzzing::run::{FuzzRunError, Report};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Stdio;
 use std::time::Duration;
 
@@ -14,15 +14,13 @@ use std::time::Duration;
 const VARIABLE: &str = "CAMPAIGN_TEST_DIRECTORY";
 const CONFIG: &str = "population = 10\ngenerations = 8\nseed = 5\nlearn = true";
 
-/// Not a test by itself: what the child process does.
-#[test]
-fn child() {
-    let Some(root) = std::env::var_os(VARIABLE).map(PathBuf::from) else { return };
+/// What the child process does.
+fn go_on_slowly(root: &Path) {
     let teacher = Teacher::pausing(Duration::from_millis(6));
     let options =
         Options { pause: Duration::from_millis(4), learn: Some(&teacher), ..Options::default() };
     let begun = root.join("config.toml").exists();
-    let result = if begun { resume(&root, "", &options) } else { begin(&root, &options) };
+    let result = if begun { resume(root, "", &options) } else { begin(root, &options) };
     result.unwrap();
 }
 
@@ -35,7 +33,7 @@ fn begin(root: &Path, options: &Options<'_>) -> Result<Report, FuzzRunError> {
 }
 
 fn spawn(root: &Path) -> std::process::Child {
-    own_process::running(module_path!(), "child")
+    own_process::running(module_path!(), "killed_at_random_moments")
         .env(VARIABLE, root)
         .stdout(Stdio::null())
         .stderr(Stdio::null())
@@ -45,6 +43,9 @@ fn spawn(root: &Path) -> std::process::Child {
 
 #[test]
 fn killed_at_random_moments() {
+    if let Some(root) = std::env::var_os(VARIABLE) {
+        return go_on_slowly(Path::new(&root));
+    }
     let folder = tempfile::tempdir().unwrap();
     let (whole, killed) = (folder.path().join("whole"), folder.path().join("killed"));
     let teacher = Teacher::default();

@@ -168,9 +168,18 @@ mod tests {
         }
 
         #[test]
-        fn garbage_is_refused_quietly(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
-            drop(LineCounts::decode(&bytes));
-            drop(LineCounts::decode(&compress(&bytes)));
+        fn a_record_that_is_cut_or_too_long_is_refused(
+            pairs in proptest::collection::btree_map(any::<u32>(), 1u64.., 0..20),
+            garbage in proptest::collection::vec(any::<u8>(), 1..200),
+        ) {
+            let counts: LineCounts =
+                pairs.iter().map(|(&slot, &count)| (LineSlot(slot), count)).collect();
+            let plain = decompress(&counts.encode(), LARGEST).expect("own encoding");
+            let cut = &plain[..garbage.len() % plain.len()];
+
+            prop_assert!(LineCounts::decode(&garbage).is_err());
+            prop_assert!(LineCounts::decode(&compress(cut)).is_err());
+            prop_assert!(LineCounts::decode(&compress(&[plain, garbage].concat())).is_err());
         }
     }
 

@@ -173,11 +173,11 @@ mod tests {
         }
 
         #[test]
-        fn garbage_is_refused_quietly(bytes in vec(any::<u8>(), 0..200)) {
-            drop(Covered::decode(&bytes));
+        fn garbage_is_refused(bytes in vec(any::<u8>(), 0..200)) {
+            prop_assert!(Covered::decode(&bytes).is_err());
             let mut plain = MAGIC.to_le_bytes().to_vec();
             plain.extend(bytes);
-            drop(Covered::decode(&compress(&plain)));
+            prop_assert!(Covered::decode(&compress(&plain)).is_err());
         }
 
         #[test]

@@ -135,9 +135,13 @@ mod tests {
         }
 
         #[test]
-        fn garbage_is_refused_quietly(bytes in proptest::collection::vec(any::<u8>(), 0..100)) {
-            drop(Trace::decode(&bytes));
-            drop(Trace::decode(&compress(&bytes)));
+        fn garbage_is_refused_or_is_a_trace_that_survives_encoding(
+            bytes in proptest::collection::vec(any::<u8>(), 0..100),
+        ) {
+            prop_assert_eq!(Trace::decode(&bytes), Err(TraceDamaged));
+            if let Ok(trace) = Trace::decode(&compress(&bytes)) {
+                prop_assert_eq!(Trace::decode(&trace.encode()), Ok(trace));
+            }
         }
     }
 }

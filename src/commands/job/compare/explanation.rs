@@ -14,6 +14,7 @@ use super::solvers::Build;
 use crate::defects::compare::{Compared, Pair};
 use cures::Speed;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
 
 /// So many of the best options are tried on all queries. Each costs about half a comparison. The
 /// triage can change which are the best.
@@ -115,6 +116,6 @@ fn list_options(compared: &Compared) -> Vec<String> {
     }
 
     let mut options: Vec<&String> = queries.keys().copied().collect();
-    options.sort_by_key(|option| Reverse(queries[option]));
+    options.order_by_key(|option| Reverse(queries[option]));
     options.into_iter().take(MOST_OPTIONS).cloned().collect()
 }

@@ -5,7 +5,6 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
-use rayon::prelude::*;
 
 use super::folder::Folder;
 use super::queries::Query;
@@ -22,6 +21,8 @@ use crate::defects::results::ScriptFile;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::isolate::isolated;
 use msf_support::note;
+use msf_support::order::Order;
+use msf_support::parallel;
 
 /// The verdicts so far are reported after this time, and then whenever it has grown by the factor.
 const FIRST_REPORT: Duration = Duration::from_secs(15);
@@ -82,7 +83,7 @@ impl State<'_> {
     fn list_unsettled(&self) -> Vec<usize> {
         let unsettled = |(_, row): &(&usize, &Row)| row.outcome.verdict == Verdict::Unsettled;
         let mut places: Vec<usize> = self.rows.iter().filter(unsettled).map(|it| *it.0).collect();
-        places.sort_by_key(|place| !self.rows[place].outcome.is_one_sided());
+        places.order_by_key(|place| !self.rows[place].outcome.is_one_sided());
         places
     }
 
@@ -133,7 +134,7 @@ impl Rounds<'_> {
 
         for round in Round::list_up_to(limit) {
             let mut places = lock().list_unsettled();
-            places.sort_by_key(|&place| !self.urgent.contains(&self.files[place].name));
+            places.order_by_key(|&place| !self.urgent.contains(&self.files[place].name));
 
             let done = AtomicUsize::new(0);
             let run = |&place: &usize| {
@@ -148,8 +149,7 @@ impl Rounds<'_> {
                 so_far.map_or(Ok(()), |mut it| on_progress(&mut it))
             };
 
-            // Unlike a parallel iterator, this begins the files in their order.
-            let result = self.pool.install(|| places.iter().par_bridge().try_for_each(run));
+            let result = self.pool.install(|| parallel::try_map(places.iter(), run));
             log.save()?;
             result?;
         }

@@ -3,13 +3,13 @@
 
 use anyhow::Context;
 use parking_lot::Mutex;
-use rayon::prelude::*;
 
 use super::{EvaluateRequest, Input};
 use msf_solvers::coverage::{CoverageTotals, CumulativeCoverage, write_data_folder};
 use msf_solvers::evaluate::Evaluator;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::provision::Cache;
+use msf_support::parallel;
 use msf_support::stderr::say;
 
 /// Writes the data files of `--gcda`, and adds up what `--totals` tells, if they are asked for.
@@ -47,6 +47,6 @@ pub(super) fn run_again(
         }
         Ok(())
     };
-    pool.install(|| inputs.par_iter().try_for_each(add))?;
+    pool.install(|| parallel::try_map(inputs, add))?;
     Ok(Some(coverage.into_inner().totals()))
 }

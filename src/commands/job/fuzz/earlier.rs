@@ -25,6 +25,7 @@ use crate::fuzzing::record::format::{BlocksRow, Environment, Summary};
 use crate::fuzzing::record::read_summary;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
 use msf_support::storage::rendered::{self, write_if_changed};
 use msf_support::storage::{RunDirectory, names, read_json, read_last_row};
 
@@ -95,7 +96,7 @@ impl Earlier {
         for path in paths {
             parts_at(whole_record(path))?.iter().try_for_each(|part| earlier.add(part))?;
         }
-        earlier.runs.sort_by_key(|run| run.started_at);
+        earlier.runs.order_by_key(|run| run.started_at);
         earlier.takes_over = scope == Scope::Confirmed && !earlier.runs.is_empty();
         Ok(earlier)
     }

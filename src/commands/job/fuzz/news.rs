@@ -21,6 +21,7 @@ use crate::defects::results::script_files_of;
 use crate::defects::store::views::REPORT_JSON;
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
 use msf_support::markdown::{code, plain};
+use msf_support::order::Order;
 use msf_support::storage::{RunDirectory, names, read_json};
 
 const FINDING: &str = "finding";
@@ -104,7 +105,7 @@ pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<
         };
         all.push((rank, new));
     }
-    all.sort_by_key(|(rank, _)| *rank);
+    all.order_by_key(|(rank, _)| *rank);
     Ok(all.into_iter().map(|(_, new)| new).collect())
 }
 
@@ -133,7 +134,7 @@ pub(super) fn findings(
 ) -> Vec<New> {
     let open = found.iter().copied().filter(|it| !may_be_known(it, earlier));
     let mut groups = group_by_cause(open, |it| Identity::of_finding(it).without_solvers());
-    groups.sort_by_key(|group| group[0].kind == FindingKind::Crash);
+    groups.order_by_key(|group| group[0].kind == FindingKind::Crash);
     let new = |group: &Vec<&Defect>| {
         let is_in = |finding: &Defect, solver: &str| finding.solvers.iter().any(|it| it == solver);
         let own = group.iter().find(|it| is_in(it, pair.target));

@@ -26,6 +26,7 @@ use msf_smt::smtlib::printer::assertions_in_brief;
 use msf_solvers::solver::installed::is_same_file;
 use msf_support::number::counted;
 use msf_support::offer::Offer;
+use msf_support::order::Order;
 use msf_support::storage::{each_row, names};
 
 /// Distinct defects that are listed one by one.
@@ -206,7 +207,7 @@ impl Fuzzed {
         let causes = causes_in(&folder);
         let cause_of = |name: &str| causes.get(&name.parse().ok()?);
         let mut all = script_files_of(&[&self.root]).unwrap_or_default();
-        all.sort_by_key(|defect| cause_of(&defect.name).map(|cause| cause.rank));
+        all.order_by_key(|defect| cause_of(&defect.name).map(|cause| cause.rank));
         let (defects, _) = split_ranked_last(&all, |defect| cause_of(&defect.name)?.doubt);
 
         let mut lines = Vec::new();

@@ -4,7 +4,6 @@ use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 
-use rayon::prelude::*;
 use serde_json::json;
 
 use super::suite::Suite;
@@ -18,6 +17,7 @@ use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_support::failure::{self, ChildFailed};
 use msf_support::number::{counted, positive};
+use msf_support::parallel;
 use msf_support::storage::write_atomically;
 
 /// The exit codes at which `git bisect run` skips a commit, and at which it stops.
@@ -87,9 +87,8 @@ impl Regress {
         let target =
             InstalledProver::new(provided(&self.target, &self.suite.profiles()?, interrupt)?);
         let pool = msf_support::threads::thread_pool(self.jobs.get())?;
-        let results: Vec<Tested> = pool.install(|| {
-            tests.par_iter().map(|test| test.run(&target, interrupt)).collect::<Result<_, _>>()
-        })?;
+        let results: Vec<Tested> =
+            pool.install(|| parallel::try_map(&tests, |test| test.run(&target, interrupt)))?;
 
         let mut counted_outcomes = Vec::new();
         let mut rows = Vec::new();

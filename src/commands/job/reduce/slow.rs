@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use anyhow::{bail, ensure};
-use rayon::prelude::*;
 
 use super::summary::Summary;
 use super::{Goal, Reduced, Workshop};
@@ -21,6 +20,7 @@ use crate::defects::reduce::property::{
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::profile::SolverSpec;
+use msf_support::parallel;
 
 /// How many times longer than the limit the target must be slow for the result to count as
 /// confirmed.
@@ -255,8 +255,8 @@ impl Workshop<'_> {
         }
 
         let judge = Judge::new(self.interrupt).with_meter(self.meter, slow.target);
-        let runs = (0..CONFIRM_RUNS).into_par_iter().map(|_| judge.run(slow.target, script, limit));
-        let runs: Result<Vec<_>, _> = self.pool.install(|| runs.collect());
+        let run = |_| judge.run(slow.target, script, limit);
+        let runs = self.pool.install(|| parallel::try_map(0..CONFIRM_RUNS, run));
         Ok(Some(runs?.iter().filter(|run| run.has_run_out()).count() as u32))
     }
 }

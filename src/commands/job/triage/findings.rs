@@ -13,6 +13,7 @@ use crate::defects::reports::Finding;
 use crate::defects::reports::links::link_between;
 use crate::defects::results::name_of;
 use crate::defects::store::Store;
+use msf_support::order::Order;
 use msf_support::storage::names;
 
 /// What the hunts of merged runs have come to.
@@ -39,7 +40,7 @@ impl Hunts {
         let groups = group_by_cause(found, |(.., finding)| Identity::of_finding(finding));
         let mut findings: Vec<Finding> =
             groups.iter().filter_map(|it| summarise(it, known)).collect();
-        findings.sort_by_key(|it| std::cmp::Reverse(it.runs));
+        findings.order_by_key(|it| std::cmp::Reverse(it.runs));
         Ok(Hunts { findings, unchecked_suspects })
     }
 }

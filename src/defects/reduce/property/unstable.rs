@@ -15,6 +15,7 @@ use crate::defects::oracle::prover::Prover;
 use msf_smt::operator::perturbation::{renamed, shuffled};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
 
 /// Forms of each change. They are the first ones of `matrix --perturb`.
 const FORMS: u32 = 4;
@@ -119,7 +120,7 @@ impl Property for Unstable<'_> {
                 answered.push(run.cpu_seconds);
             }
             if answered.len() >= OF_EACH && failed >= OF_EACH {
-                answered.sort_by(f64::total_cmp);
+                answered.order_by(f64::total_cmp);
                 self.quick.lock().seconds = answered[OF_EACH - 1];
                 return Ok(Judgement::Holds);
             }

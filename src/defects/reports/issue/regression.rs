@@ -9,6 +9,7 @@ use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use crate::defects::reports::cause::Onset;
 use msf_solvers::solver::profile::{Profiles, SolverSpec, Version};
 use msf_support::markdown::plain;
+use msf_support::order::Order;
 
 /// What an older version made of the script.
 struct Trial {
@@ -69,7 +70,7 @@ impl Issue<'_> {
                 Some(Trial { version: older(name)?, verdict, seconds: Some(seconds) })
             })
             .collect();
-        older.sort_by(|one, other| one.version.cmp(&other.version));
+        older.order_by(|one, other| one.version.cmp(&other.version));
 
         let is_build = target.as_ref().is_some_and(SolverSpec::is_path);
         History {

@@ -12,6 +12,7 @@ use crate::defects::store::signature::Signature;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::settings::OptionChange;
+use msf_support::order::Order;
 
 /// Sets of options that are tried on one script.
 const MOST_TRIALS: usize = 24;
@@ -29,7 +30,7 @@ impl Analysis<'_> {
     ) -> Result<Option<OptionChange>> {
         let mut changes: Vec<&OptionChange> =
             self.solvers.option_changes(self.work)?.iter().collect();
-        changes.sort_by_key(|change| change.kind);
+        changes.order_by_key(|change| change.kind);
         let mut sets: VecDeque<_> = changes.chunk_by(|one, other| one.kind == other.kind).collect();
 
         for _ in 0..MOST_TRIALS {

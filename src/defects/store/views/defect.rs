@@ -17,6 +17,7 @@ use crate::defects::store::grouping::Cause;
 use crate::defects::store::link::Link;
 use crate::defects::store::{Entry, Signature, Store};
 use msf_smt::smtlib::logic::certain_logic;
+use msf_support::order::Order;
 
 /// `probable` are the unexamined candidates that probably have the cause.
 pub(super) fn report(store: &Store, cause: &Cause, probable: Vec<usize>) -> DefectReport {
@@ -98,7 +99,7 @@ pub(super) fn count_probable(store: &Store, cause: &Cause, probable: &[usize]) -
 /// The reported script comes first. Two parts of one script count once.
 fn listed_members(store: &Store, cause: &Cause) -> Vec<(usize, Link)> {
     let mut links: Vec<_> = cause.members().collect();
-    links.sort_by_key(|&(id, _)| id != cause.best);
+    links.order_by_key(|&(id, _)| id != cause.best);
 
     let mut wholes = BTreeSet::new();
     links.retain(|&(id, _)| wholes.insert(store.whole(id)));

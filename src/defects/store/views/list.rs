@@ -13,6 +13,7 @@ use crate::defects::reports::{
 };
 use crate::defects::store::grouping::Cause;
 use crate::defects::store::{Dismissal, Found, Store};
+use msf_support::order::Order;
 
 impl List {
     /// `stopped` says why steps are left, if any are.
@@ -72,7 +73,7 @@ fn list_unreduced(store: &Store) -> Vec<UnreducedCause> {
 
     let causes = store.unreduced().with_probable(&store.entries);
     let mut listed: Vec<UnreducedCause> = causes.into_iter().filter_map(describe).collect();
-    listed.sort_by_key(|it| (it.doubt, Reverse(it.members.len() + it.probable)));
+    listed.order_by_key(|it| (it.doubt, Reverse(it.members.len() + it.probable)));
     listed
 }
 

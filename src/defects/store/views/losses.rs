@@ -13,6 +13,7 @@ use super::{CLUSTERS, JSON, RECORD};
 use crate::defects::reports::Conditions;
 use crate::defects::reports::candidate::DefectRecord;
 use crate::defects::store::{Folder, Store};
+use msf_support::order::Order;
 use msf_support::storage::read_json;
 
 /// What the views beside a store show.
@@ -64,7 +65,7 @@ impl Witnesses {
         };
 
         self.folders.retain(|&it| is_unknown(it) && !filed.contains_key(&it) && is_ours(it));
-        self.folders.sort_by_key(|&it| (matches!(it, Folder::Candidate(_)), it));
+        self.folders.order_by_key(|&it| (matches!(it, Folder::Candidate(_)), it));
 
         // A triage that is killed early leaves the list of an earlier one with fewer inputs.
         let list = self.list.filter(|it| {

@@ -9,6 +9,7 @@ use crate::fuzzing::search::design::Crowded;
 use crate::fuzzing::search::niches;
 use crate::fuzzing::search::nsga2::Ranked;
 use msf_solvers::evaluate::evaluation::BredScript;
+use msf_support::order::Order;
 use msf_support::random::FuzzRng;
 
 /// The population has a niche of timeouts for so many members.
@@ -33,7 +34,7 @@ impl Scheduler for Niches {
         let known = |index: usize| &contenders[index].known;
         let (mut slow, others): (Vec<usize>, Vec<usize>) =
             (0..contenders.len()).partition(|&it| known(it).trace_lines.is_some());
-        slow.sort_by_key(|&it| known(it).evaluated.complexity);
+        slow.order_by_key(|&it| known(it).evaluated.complexity);
         let traced: Vec<&Known> = slow.iter().map(|&it| known(it)).collect();
         state.similarities.know(&traced, setup, recorder)?;
         let similarity = |one: usize, other: usize| state.similarities.of(known(one), known(other));

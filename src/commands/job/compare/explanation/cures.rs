@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
-use rayon::prelude::*;
 
 use super::Progress;
 use crate::commands::job::compare::queries;
@@ -23,6 +22,8 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::alone;
 use crate::defects::oracle::theory::Theory;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
+use msf_support::parallel;
 
 /// How quick a cure must be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,10 +54,10 @@ pub(super) fn find(
     let mut rows: Vec<&mut Row> = compared.queries.iter_mut().collect();
     rows.retain(|row| search.needs_cure(row));
     // Only a few logs stay in memory, so the scripts of one must follow each other.
-    rows.sort_by(|one, other| one.file.cmp(&other.file));
+    rows.order_by(|one, other| one.file.cmp(&other.file));
 
-    let rows = rows.into_iter();
-    let result = rounds.pool.install(|| rows.par_bridge().try_for_each(|row| search.try_all(row)));
+    let result =
+        rounds.pool.install(|| parallel::try_map(rows, |row| search.try_all(row)).map(drop));
     rounds.folder.log.save()?;
 
     match result {

@@ -17,6 +17,7 @@ use crate::defects::results::script_files_of;
 use crate::defects::store::views::locate_report;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::number::counted;
+use msf_support::order::Order;
 use msf_support::stderr::progress;
 use msf_support::text::add_clause;
 
@@ -44,7 +45,7 @@ pub(super) fn triage(
     }
 
     // A triage continues only if its inputs are in the same order.
-    losses.sort_by(|one, other| one.file.cmp(&other.file));
+    losses.order_by(|one, other| one.file.cmp(&other.file));
     let with_loss = |row: &&mut Row| {
         let runs = row.outcome.runs.as_ref()?;
         let last_query = runs.target.list_missing(&runs.reference).last();

@@ -12,6 +12,7 @@ use crate::defects::reports;
 use crate::defects::store::{Source, Suspect};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::order::Order;
 
 pub(super) fn list(
     compared: &Compared,
@@ -33,7 +34,7 @@ pub(super) fn list(
     }
 
     // A triage continues only if its inputs are in the same order.
-    suspects.sort_by(|one, other| one.name.cmp(&other.name));
+    suspects.order_by(|one, other| one.name.cmp(&other.name));
     Ok(suspects)
 }
 
