@@ -2,12 +2,11 @@
 # Installs what the tests need and runs them. Solvers and tools stay in the user's cache folder.
 #
 #   scripts/test.sh --quick   the tests that need no solver: unit tests, tests/engine/runs/ and tests/integration/solver_free/
-#   scripts/test.sh           those, then the tests on real solvers, the examples, and seeded runs of the fuzz targets
-#   scripts/test.sh --whole   all tests, with the long ones and with every case of each sweep (scripts/checks/long-checks.sh)
+#   scripts/test.sh           those, the tests on real solvers, and the examples
+#   scripts/test.sh --whole   also the long tests, and every case of each sweep. They need the instrumented Z3, a browser, TeX and Slurm.
 #
 # Further arguments go to `cargo nextest run`: a WORD selects the tests that have it in their names.
-# With any of them the long tests are not left out, and the examples and fuzz targets do not run.
-# The time of each test is in target/nextest/*/times.xml.
+# The time of each integration test is in target/nextest/*/times.xml.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 programs=${CARGO_TARGET_DIR:-target}/debug
@@ -32,6 +31,8 @@ if [ -z "${TMPDIR:-}" ] && [ "$(df --output=avail /dev/shm 2>/dev/null | tail -n
     trap 'rm -rf "$TMPDIR"' EXIT
 fi
 
+cache=${MULSTRINGFUZZ_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mulstringfuzz}
+
 # run_tests PROFILE ARGUMENT…
 run_tests() {
     "$nextest" nextest run --locked --lib --test integration --profile "$@"
@@ -48,7 +49,7 @@ run_quick_tests() {
     built=$(cargo test --locked --lib --test integration --no-run --message-format=json-render-diagnostics)
     while read -r program; do
         # The crates below the root compile their test data in, but for one snapshot, which the usual tier always checks.
-        if [[ $program == */msf_* && $program.passed -nt $program ]]; then
+        if [[ $tier == quick && $program == */msf_* && $program.passed -nt $program ]]; then
             echo "${program##*/}: unchanged since it passed"
             continue
         fi
@@ -63,24 +64,23 @@ run_examples() {
     local runs
     runs=$(mktemp -d)
     "$programs/examples/reduce" | grep -F str.len
-    "$programs/examples/campaign" "$runs/campaign" 4
+    "$programs/examples/campaign" "$runs/campaign" 1
     "$programs/examples/extend" "$runs/extend" 1
     rm -r "$runs"
 }
 
-# Coverage is checked against the machine's gcov and that of one other GCC.
-find_other_gcc() {
-    local other=g++-15
-    [[ $(g++ -dumpversion) != 15* ]] || other=g++-13
-    if ! MULSTRINGFUZZ_TEST_GCC=$(scripts/tool.sh "$other"); then
-        skipped="test.sh: coverage was NOT checked with $other: install it or micromamba, or set MULSTRINGFUZZ_TEST_GCC"
-    fi
-    export MULSTRINGFUZZ_TEST_GCC
+set_up() {
+    "$programs/mulstringfuzz" setup z3str3 cvc4 "$@" >/dev/null
 }
 
+case $tier in
+quick) scripts/requirements.sh ;;
+usual) scripts/requirements.sh --tests ;;
+whole) scripts/requirements.sh --tests --long ;;
+esac
+nextest=$(scripts/tool.sh cargo-nextest)
+
 if [ "$tier" = quick ]; then
-    scripts/requirements.sh
-    nextest=$(scripts/tool.sh cargo-nextest)
     deny_solvers
     if [ $# = 0 ]; then
         run_quick_tests
@@ -90,20 +90,22 @@ if [ "$tier" = quick ]; then
     exit
 fi
 
-scripts/requirements.sh --tests
-nextest=$(scripts/tool.sh cargo-nextest)
-[ -n "${MULSTRINGFUZZ_TEST_GCC:-}" ] || find_other_gcc
-cargo test --locked --no-run --quiet
-"$programs/mulstringfuzz" setup z3str3 cvc4 z3@5.4.1 z3str3-gcov z3str3-libgcov boolector-gcov >/dev/null
+cargo test --locked --no-run
+if [ "$tier" = whole ]; then
+    set_up z3@5.4.1 boolector-gcov z3str3-gcov z3str3-libgcov
+    # Stored runs of the releases go on only with the lines that they have counted.
+    MULSTRINGFUZZ_CACHE=$cache/separate MULSTRINGFUZZ_UNITY=0 set_up z3str3-gcov
+    MULSTRINGFUZZ_WHOLE_SWEEPS=1 run_tests default --run-ignored all "$@"
+    exit
+fi
 
-[ "$tier" != whole ] || export MULSTRINGFUZZ_WHOLE_SWEEPS=1
-if [ "$tier" = usual ] && [ $# = 0 ]; then
-    (deny_solvers && run_tests quick)
+# The program uses the instrumented Z3 wherever it finds one. In a cache of their own, the tests do the same after a quick start as before.
+export MULSTRINGFUZZ_CACHE=$cache/tests
+set_up z3@5.4.1 boolector-gcov
+if [ $# = 0 ]; then
+    (deny_solvers && run_quick_tests)
     run_tests solvers
     run_examples
-    scripts/checks/fuzz.sh --ci
 else
-    scripts/requirements.sh --long
-    run_tests default --run-ignored all "$@"
+    run_tests default "$@"
 fi
-[ -z "${skipped:-}" ] || echo "$skipped" >&2

@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      # Solvers and the instrumented build: made once for each set of profiles.
+      # Solvers: made once for each set of profiles.
       - uses: actions/cache@v4
         with:
           path: ~/.cache/mulstringfuzz

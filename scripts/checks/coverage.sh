@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs all tests, prints how many lines and functions of each module they executed, and writes the lines to
+# Runs the README's tests, prints how many lines and functions of each module they executed, and writes the lines to
 # target/coverage/lcov.info. Files named tests.rs are left out; test modules within other files count as code.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -19,7 +19,7 @@ rm -rf "$folder"
 mkdir -p "$folder"
 # All processes of one program add to one file.
 export RUSTC_WORKSPACE_WRAPPER=$PWD/scripts/checks/coverage-rustc.sh LLVM_PROFILE_FILE=$folder/counters/%m.profraw
-scripts/test.sh --no-fail-fast
+scripts/test.sh
 cargo test --locked --no-run --message-format=json --quiet | sed -n 's/.*"executable":"\([^"]*\)".*/\1/p' >"$folder/programs"
 
 # A process that a test killed may have left a torn file.

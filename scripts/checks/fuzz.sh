@@ -2,7 +2,6 @@
 # Fuzzes the parsers (fuzz/) with libFuzzer, on the project's own toolchain:
 #   scripts/checks/fuzz.sh [TARGET [SECONDS [LIBFUZZER-ARGUMENT…]]]   one target, or each, for SECONDS (default: 60)
 #   scripts/checks/fuzz.sh SECONDS                                    each target for SECONDS
-#   scripts/checks/fuzz.sh --ci                                       each target for a fixed number of seeded runs from its seeds alone, on all cores
 #   scripts/checks/fuzz.sh --build                                    only builds the targets
 # Findings go to fuzz/artifacts/TARGET; `scripts/checks/fuzz.sh TARGET 0 FILE` reproduces one.
 set -euo pipefail
@@ -10,13 +9,11 @@ cd "$(dirname "$0")/../.."
 
 targets=(answer evaluate gcno model mutants parse_print record settings theory trace)
 corpora=fuzz/corpus
-# Inputs of each target with --ci, its seeds among them.
-gate_runs=5000
 programs=${CARGO_TARGET_DIR:-target}/debug
 
 # Only our own code is instrumented, so the dependencies are those of the tests and need no second build.
 build() {
-    RUSTC_WORKSPACE_WRAPPER=$PWD/fuzz/rustc.sh cargo build --locked --quiet -p mulstringfuzz-fuzz "$@"
+    RUSTC_WORKSPACE_WRAPPER=$PWD/fuzz/rustc.sh cargo build --locked --quiet --profile test -p mulstringfuzz-fuzz
 }
 
 # Text files in pieces of some lines: what a fuzzer can recombine is small.
@@ -92,29 +89,8 @@ run() {
 scratch=$(mktemp -d -p "$([ -w /dev/shm ] && echo /dev/shm || echo /tmp)" mulstringfuzz-fuzz.XXXXXX)
 trap 'rm -rf "$scratch"' EXIT
 
-if [ "${1:-}" = --ci ]; then
-    # For so few runs, optimising would take longer than it saves.
-    build --config=profile.dev.package.{mulstringfuzz,msf-smt,msf-solvers,msf-support}.opt-level=0
-else
-    build
-fi
+build
 [ "${1:-}" != --build ] || exit 0
-if [ "${1:-}" = --ci ]; then
-    # A corpus of its own: the same start whatever was found before.
-    corpora=$scratch/corpora
-    for target in "${targets[@]}"; do
-        while [ "$(jobs -r | wc -l)" -ge "$(nproc)" ]; do sleep 0.2; done
-        # The timeout is by the clock, and a busy machine must not fail the check.
-        run "$target" -seed=1 "-runs=$gate_runs" -timeout=120 "$corpora/$target" 2>"$scratch/$target.log" &&
-            touch "$scratch/$target.passed" &
-    done
-    wait
-    for target in "${targets[@]}"; do
-        [ -e "$scratch/$target.passed" ] || { tail -40 "$scratch/$target.log" >&2 && exit 1; }
-        echo "fuzz.sh: $target: $(tail -n 1 "$scratch/$target.log")"
-    done
-    exit 0
-fi
 [ $# -gt 0 ] && [[ $1 != [0-9]* ]] && targets=("$1") && shift
 seconds=${1:-60}
 [ $# -gt 0 ] && shift

@@ -18,7 +18,7 @@ cd "$scratch/folder"
 PATH=$scratch/bin:$PATH "$releases/scenario.sh" --stored
 
 # Nothing reads these again, and they are large.
-find report -name '*.png' -exec truncate -s 0 {} +
+find report \( -name '*.png' -o -name '*.pdf' \) -exec truncate -s 0 {} +
 # The tests put their own folders in these places.
 grep -rIlZF -e "$scratch" -e "$cache" . |
     xargs -0 sed -i "s|$scratch/folder|@FOLDER@|g; s|$scratch/bin/||g; s|$cache|@CACHE@|g"

@@ -29,7 +29,7 @@ enum Read {
 }
 use Read::{At, Well};
 
-use crate::support::shell_solver::solver_that;
+use crate::support::shell_solver::{NO_CACHE, solver_that};
 use crate::support::sweep::Sweep;
 
 /// An input: its name, its bytes, and what is made of it.
@@ -204,6 +204,7 @@ fn program(folder: &Path, arguments: &[&str]) -> Output {
             env!("CARGO_BIN_EXE_mulstringfuzz"),
         ])
         .args(arguments)
+        .env("MULSTRINGFUZZ_CACHE", NO_CACHE)
         .current_dir(folder)
         .stdin(Stdio::null())
         .stdout(fs::File::create(folder.join("stdout")).expect("a file"))

@@ -5,11 +5,12 @@ use std::process::Command;
 
 use object::{Object, ObjectSection, ObjectSymbol, SymbolKind};
 
+use crate::support::counted;
 use crate::support::folder::{Folder, has};
-use crate::support::installed::{built, solver};
+use crate::support::installed::solver;
 
 const ONLY_SEARCH: &str = "--jobs 1 --seed 1 --no-hunt --no-learn --no-confirm --no-triage";
-const Z3: &str = "--target z3@5.5.0 --reference z3@5.4.2";
+const Z3: &str = "--target z3@5.5.0 --reference z3@5.4.2 --limit 200ms";
 
 type Row = BTreeMap<String, String>;
 
@@ -94,15 +95,14 @@ fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
 
 #[test]
 fn an_instrumented_target_adds_the_lines_of_the_run_and_ranks_no_script() {
-    let folder = Folder::new("", &["z3str3", "cvc4"]);
-    let _instrumented = built("z3str3-gcov");
-    let solvers = "--target z3str3 --reference cvc4 --instrumented z3str3-gcov --limit 200ms";
+    let folder = counted::folder();
+    let solvers = format!("{} --generator qf-bv --limit 200ms", counted::SOLVERS);
     folder.run(&format!("fuzz --pop 8 {solvers} {ONLY_SEARCH} --generations 1 --out run"));
     folder.run("fuzz --resume run --generations 3");
 
     let count_lines = |row: &Row| row["total_lines"].parse().expect("a count");
     let lines: Vec<u64> = rows(&folder, "run/generations.csv").iter().map(count_lines).collect();
-    assert!(lines.is_sorted() && lines[0] > 10_000 && lines[3] > lines[1], "{lines:?}");
+    assert!(lines.is_sorted() && lines[0] > 1000 && lines[3] > lines[1], "{lines:?}");
     assert!(rows(&folder, "run/evaluations.csv").iter().all(|it| it["lines_covered"].is_empty()));
 
     folder.run("fuzz --replay run --out again");

@@ -67,6 +67,7 @@ fn brightness(picture: &Path) -> (u64, u8) {
 }
 
 #[test]
+#[ignore = "needs a browser"]
 fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
     // The page shows the folder's path, which may be wider than the window.
     let left = Left::by("39214868");
@@ -136,6 +137,7 @@ fn a_browser_shows_every_plot_without_an_error_in_both_themes() {
 }
 
 #[test]
+#[ignore = "needs a browser"]
 fn a_browser_shows_the_page_of_a_comparison() {
     let folder = Folder::new("(assert true)(check-sat)", &["z3@5.4.2", "z3@5.5.0"]);
     folder.write(&format!("{}.smt2", "W".repeat(200)), "(assert false)(check-sat)");

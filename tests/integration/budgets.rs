@@ -21,7 +21,7 @@ fn folder_of_hard_scripts() -> Folder {
 
 #[test]
 fn a_script_that_is_hard_for_both_takes_one_run_of_each() {
-    let list = folder_of_hard_scripts().json(&format!("triage q/61.smt2 {SOLVERS} --limit 1s"));
+    let list = folder_of_hard_scripts().json(&format!("triage q/61.smt2 {SOLVERS} --limit 400ms"));
 
     has(&list["dropped"].to_string(), &["Both are slow", "to query 2"]);
     assert_eq!(list["spent"][0]["solver_calls"], 2, "{list}");
@@ -29,7 +29,7 @@ fn a_script_that_is_hard_for_both_takes_one_run_of_each() {
 
 #[test]
 fn many_jobs_pass_the_budget_by_one_run_at_most() {
-    let triage = format!("triage q {SOLVERS} --limit 1s --budget 1500ms --jobs 6");
+    let triage = format!("triage q {SOLVERS} --limit 400ms --budget 600ms --jobs 6");
     let list = folder_of_hard_scripts().json(&triage);
 
     assert_eq!(list["stopped"], "budget", "{list}");
@@ -46,8 +46,8 @@ fn a_search_for_a_reference_that_the_budget_ends_is_offered_again() {
 
 #[test]
 fn a_hunt_asks_no_second_solver_after_its_budget() {
-    let solvers = "--solver z3@5.5.0 --solver cvc5@1.4.2 --limit 5s";
-    let hunt = format!("hunt --seeds q --strategy none {solvers} --budget 1s --jobs 3 --out h");
+    let solvers = "--solver z3@5.5.0 --solver cvc5@1.4.2 --limit 1s";
+    let hunt = format!("hunt --seeds q --strategy none {solvers} --budget 200ms --jobs 3 --out h");
     let outcome = folder_of_hard_scripts().json(&hunt);
 
     assert_eq!(outcome["ended"], "budget", "{outcome}");

@@ -6,30 +6,37 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use crate::support::installed::built;
+use crate::support::counted;
+use crate::support::installed::{built, solver};
+use crate::support::sweep::is_whole;
 use crate::support::timing::{ample_for, has_ended, limit_for, option, wait_until};
 
 const DECLARED: &str = "(set-logic QF_S)\n(declare-fun n () Int)\n(declare-fun s () String)\n\
                         (declare-fun t () String)\n";
 
-/// A campaign that takes half a minute: short limits, a small population, three generations.
+/// The paper's search with short limits, a small population and three generations. Whole sweeps
+/// run it on the paper's solvers.
 fn small_campaign() -> Command {
+    for name in ["z3str3", "cvc4", "boolector", "yices"] {
+        solver(name);
+    }
+    let (instrumented, solvers) = if is_whole() {
+        ("z3str3-gcov", "--target z3str3 --reference cvc4".to_owned())
+    } else {
+        (counted::NAME, format!("{} --generator qf-bv", counted::SOLVERS))
+    };
+
     // An observed run must get past the solver's start.
-    let start =
-        ample_for(&built("z3str3-gcov"), &format!("{DECLARED}(assert (= s t))\n(check-sat)\n"));
-    let observe_limit = start.max(Duration::from_millis(150));
-    let limit = option(observe_limit.max(Duration::from_millis(400)));
+    let instrumented = built(instrumented);
+    let start = ample_for(&instrumented, &instrumented.profile.self_test.satisfiable());
+    let limit = option(start.max(Duration::from_millis(150)));
+
+    let search = format!(
+        "fuzz --variant paper {solvers} --limit {limit} --confirm-limit {limit} \
+         --observe-limit {limit} --pop 12 --generations 3 --quiet --no-triage --no-hunt"
+    );
     let mut command = program();
-    command.args(["fuzz", "--variant", "default", "--target", "z3str3", "--reference", "cvc4"]);
-    command.args([
-        "--limit",
-        &limit,
-        "--confirm-limit",
-        &limit,
-        "--observe-limit",
-        &option(observe_limit),
-    ]);
-    command.args(["--pop", "12", "--generations", "3", "--quiet", "--no-triage", "--no-hunt"]);
+    command.args(search.split_whitespace());
     command
 }
 
@@ -93,9 +100,10 @@ fn a_killed_campaign_resumes_yields_its_record_and_a_replay_reproduces_it() {
         evaluations.len()
     );
     for row in &evaluations {
-        assert!(
+        assert_eq!(
             row["trace_lines"].parse::<u64>().is_ok_and(|lines| lines > 0),
-            "every run is traced: {row:?}"
+            is_whole(),
+            "every run of Z3 is traced: {row:?}"
         );
         assert!(
             row["lines_covered"].parse::<u64>().is_ok_and(|lines| lines > 1000),
@@ -170,14 +178,14 @@ fn the_three_runs_of_a_script_observe_the_same_as_one_job_and_as_three() {
                       --generations 0 --limit 20s --observe-limit 20s --quiet --no-learn \
                       --no-confirm --no-triage --no-hunt";
         let places = ["--seeds", text(&seeds), "--out", text(&run), "--jobs", jobs];
-        succeeds(program().args(search.split_whitespace()).args(places));
+        let instrumented = ["--instrumented", if is_whole() { "z3str3-gcov" } else { "none" }];
+        succeeds(program().args(search.split_whitespace()).args(instrumented).args(places));
 
         let columns = ["target_result", "reference_result", "lines_covered", "trace_lines"];
         let rows = rows(&run.join("evaluations.csv"));
         rows.iter().map(|row| columns.map(|column| row[column].clone())).collect::<Vec<_>>()
     };
 
-    let _instrumented = built("z3str3-gcov");
     let whole = observe("1");
     assert_eq!(whole.iter().map(|row| &row[0]).collect::<Vec<_>>(), ["sat", "unsat", "sat"]);
     assert_eq!(observe("3"), whole);

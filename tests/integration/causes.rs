@@ -190,7 +190,8 @@ fn a_build_that_gives_up_on_two_operators_because_of_one_function_has_one_defect
 fn a_binary_with_symbols_names_its_loop_and_a_stripped_one_has_counters() {
     let folder = planted(&[TO_INT]);
     let explain = || {
-        folder.json(&format!("explain in/0.smt2 {SOLVERS} --limit 1s --budget 1s"))["stuck"].clone()
+        folder.json(&format!("explain in/0.smt2 {SOLVERS} --limit 400ms --budget 1s"))["stuck"]
+            .clone()
     };
     let stuck = explain();
     assert!(

@@ -18,6 +18,7 @@ use msf_solvers::solver::installed::{RunOptions, Solver};
 use msf_solvers::solver::process::{Interrupt, Limits};
 use msf_solvers::solver::profile::CounterSource;
 
+use crate::support::counted::{ENDLESS, factor};
 use crate::support::gcov::flow::{assert_same_flow, gcov_flow_of};
 use crate::support::gcov::{assert_same, table};
 use crate::support::installed::{built, map_folder, random_scripts, script, solver, text};
@@ -102,28 +103,13 @@ fn a_real_run_counts_as_in_gcov_whatever_ended_it() {
 /// Boolector, which is built in a minute, or the solvers that `MULSTRINGFUZZ_COMPARE_SOLVERS`
 /// names.
 fn compare_other_solvers() {
-    let factors = |width: u32, product: u64| {
-        let variable = |name| {
-            format!(
-                "(declare-fun {name} () (_ BitVec {width}))\n\
-                 (assert (bvult (_ bv1 {width}) {name}))\n\
-                 (assert (bvult {name} (_ bv{} {width})))\n",
-                1_u64 << (width / 2)
-            )
-        };
-        let (x, y) = (variable("x"), variable("y"));
-        format!(
-            "(set-logic QF_BV)\n{x}{y}(assert (= (bvmul x y) (_ bv{product} {width})))\n\
-             (check-sat)\n"
-        )
-    };
     let names = std::env::var("MULSTRINGFUZZ_COMPARE_SOLVERS")
         .unwrap_or_else(|_| "boolector-gcov".to_owned());
     for name in names.split_whitespace() {
         let runs = vec![
-            (factors(8, 35), Limits::cpu(AMPLE)),
-            (factors(8, 37), Limits::cpu(AMPLE)),
-            (factors(64, (1 << 61) - 1), Limits::cpu(LIMIT)),
+            (factor(8, 35), Limits::cpu(AMPLE)),
+            (factor(8, 37), Limits::cpu(AMPLE)),
+            (factor(64, ENDLESS), Limits::cpu(LIMIT)),
         ];
         eprintln!("{name}");
         assert_eq!(
@@ -180,6 +166,7 @@ fn compare_z3(all: bool) {
 }
 
 #[test]
+#[ignore = "needs the instrumented Z3"]
 fn the_three_ways_from_a_run_to_its_counts_agree() {
     let observed = |counters: CounterSource| {
         let mut solver = built(if counters == CounterSource::SharedMemory {

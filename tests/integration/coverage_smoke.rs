@@ -11,32 +11,35 @@ use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
 use serde_json::Value;
 
+use crate::support::counted;
 use crate::support::installed::built;
 use crate::support::stored::{number, read_json};
 use crate::support::timing::{has_ended, in_one_attempt, wait_until};
 
-/// Seeds that take milliseconds, of theories that share little code.
+/// What the seeds assert. They take milliseconds, and run different code.
 const SEEDS: [&str; 6] = [
-    "arrays-swap",
-    "bit-vectors-concat",
-    "datatypes-list",
-    "functions-congruence",
-    "let-shared",
-    "propositional",
+    "(= (bvadd x y) (bvnot x))",
+    "(bvult (bvudiv x y) (bvurem y x))",
+    "(= (concat x y) (concat y (bvneg x)))",
+    "(distinct (bvshl x y) (bvlshr y x))",
+    "(bvslt (bvmul x x) (bvxor x y))",
+    "(= x (ite (bvule x y) (bvand x y) (bvor x y)))",
 ];
 
-/// The experiment with fewer seeds, and runs that the solver's own limit ends, so that each covers
-/// the same every time.
-fn shortened() -> String {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments");
-    let text =
-        fs::read_to_string(folder.join("typefuzz-coverage.toml")).expect("the specification");
-    let paths = SEEDS.map(|seed| {
-        format!("\"{}\"", folder.join("typefuzz").join(seed).with_extension("smt2").display())
-    });
-    let seeds = format!("seeds = [{}]\nsoft-limit = 200000", paths.join(", "));
-    assert!(text.contains("seeds = [\"typefuzz\"]"), "{text}");
-    text.replace("seeds = [\"typefuzz\"]", &seeds)
+/// Writes the experiment, for Boolector and these seeds.
+fn write_shortened(folder: &Path) {
+    let text = include_str!("../../experiments/typefuzz-coverage.toml");
+    let text = text.replace("z3str3-gcov@4.8.10", counted::NAME);
+    fs::write(folder.join("coverage.toml"), text).expect("a specification");
+
+    fs::create_dir(folder.join("typefuzz")).expect("a folder");
+    for (number, formula) in SEEDS.iter().enumerate() {
+        let seed = format!(
+            "(set-logic QF_BV)(declare-const x (_ BitVec 6))(declare-const y (_ BitVec 6))\
+             (assert {formula})(check-sat)"
+        );
+        fs::write(folder.join(format!("typefuzz/{number}.smt2")), seed).expect("a seed");
+    }
 }
 
 fn experiment(folder: &Path, out: &str) -> Command {
@@ -126,10 +129,10 @@ fn are_alike(left: &str, right: &str, most: f64) -> bool {
 
 #[test]
 fn a_killed_measurement_goes_on_to_the_same_table() {
-    built("z3str3-gcov@4.8.10");
+    built(counted::NAME);
     let scratch = tempfile::tempdir().expect("a folder");
     let folder = scratch.path();
-    fs::write(folder.join("coverage.toml"), shortened()).expect("a specification");
+    write_shortened(folder);
     let root =
         |out: &str, arm: &str| -> PathBuf { folder.join(out).join("runs").join(arm).join("001") };
 
@@ -171,7 +174,7 @@ fn a_killed_measurement_goes_on_to_the_same_table() {
     let seeds = measured("whole", "seeds");
     assert_eq!(seeds["scripts"], SEEDS.len());
     assert_eq!(seeds["without_counters"], 0);
-    assert!(number(&seeds["totals"]["lines"]["covered"]) > 10_000.0, "{seeds}");
+    assert!(number(&seeds["totals"]["lines"]["covered"]) > 1000.0, "{seeds}");
     let branches = &seeds["totals"]["branches"];
     assert!(number(&branches["covered"]) < number(&branches["total"]) / 2.0, "{seeds}");
 

@@ -5,9 +5,9 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Output;
 
-use crate::support::shell_solver::{EXPERIMENT, solver_that};
+use crate::support::shell_solver::{EXPERIMENT, program_without_real_solvers, solver_that};
 use crate::support::sweep::Sweep;
 
 /// Answers as a solver does to what it is asked besides.
@@ -18,7 +18,7 @@ const FAULTY: &str = "if grep -q 'str.replace_re ' \"$1\"; then echo 'out of mem
 if grep -q str.prefixof \"$1\"; then echo unsat; exit; fi";
 
 fn program(folder: &Path, arguments: &str) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    let mut command = program_without_real_solvers();
     command
         .current_dir(folder)
         .args(arguments.split_whitespace())

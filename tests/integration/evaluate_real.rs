@@ -14,12 +14,13 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::trace::{TraceLines, similarity};
 
+use crate::support::counted;
 use crate::support::folder::Folder;
 use crate::support::installed::{built, map_folder, script, solver, text};
 use crate::support::timing::{REFERENCE_SHARE, limit_for, option};
 
 static LIMIT: LazyLock<Duration> = LazyLock::new(|| {
-    limit_for("cvc4", &text(&script(SLOW), &solver("cvc4")), Duration::from_millis(800))
+    limit_for("cvc4", &text(&script(SLOW), &solver("cvc4")), Duration::from_millis(400))
 });
 
 /// Z3str3 4.8.10 does not solve this; CVC4 1.6 says `sat` at once. The shape of the paper's Fig.
@@ -107,6 +108,7 @@ fn a_frugal_evaluator_gives_up_where_the_reference_is_slow_and_loses_no_candidat
 }
 
 #[test]
+#[ignore = "needs the instrumented Z3"]
 fn a_killed_run_has_coverage_too_fused_or_apart() {
     let instrumented = instrumented();
     for fusion in [Fusion::Fused, Fusion::Apart] {
@@ -200,31 +202,27 @@ fn the_verb_prints_one_object_per_file_under_the_names_of_the_csv() {
 
 #[test]
 fn the_verb_writes_coverage_for_the_compilers_tools() {
-    let folder = write_scripts();
-    let rows = evaluate(&folder, "quick.smt2 --gcda data --totals");
+    let folder = counted::folder();
+    let evaluate = format!("evaluate quick.smt2 {} --gcda data --totals", counted::SOLVERS);
+    let rows = folder.json(&evaluate);
 
-    let instrumented = instrumented();
+    let instrumented = counted::open();
     let data = folder.path("data/quick");
     let counters = read_data_folder(&data, &instrumented.map).expect("data files");
-    // The run is repeatable, but for the trace that this one did not write.
-    let (lines, seen) =
-        (instrumented.map.line_counts(&counters).len(), rows[0]["lines_covered"].as_u64());
-    assert!(seen.is_some_and(|seen| lines.abs_diff(seen as usize) < 500), "{lines} and {seen:?}");
-    // The two further runs are the same.
+    let lines = instrumented.map.line_counts(&counters).len();
+    assert_eq!(rows[0]["lines_covered"], lines);
     let totals = &rows[1]["together"];
     assert_eq!(totals["lines"]["covered"], lines);
     assert_eq!(totals["lines"]["total"], instrumented.map.slots());
     for share in [&totals["functions"], &totals["branches"]] {
         assert!(
-            share["covered"].as_u64() > Some(1000)
+            share["covered"].as_u64() > Some(100)
                 && share["covered"].as_u64() < share["total"].as_u64(),
             "{share}"
         );
     }
-    let notes = std::fs::read_dir(data.join("smt")).expect("a folder").flatten();
-    assert!(
-        notes
-            .filter(|entry| entry.path().extension().is_some_and(|it| it == "gcno"))
-            .all(|it| it.path().exists())
-    );
+
+    let files = walkdir::WalkDir::new(data).into_iter().flatten().map(|it| it.path().to_owned());
+    let notes: Vec<_> = files.filter(|it| it.extension().is_some_and(|it| it == "gcno")).collect();
+    assert!(!notes.is_empty() && notes.iter().all(|link| link.exists()), "{notes:?}");
 }

@@ -16,7 +16,7 @@ const TINY: &str = r#"
 title = "Tiny"
 baseline = "default"
 compute = ["results"]
-settings = { instrumented = "none", variant = "no-coverage", population = 6, generations = 1, limit = "100ms" }
+settings = { instrumented = "none", variant = "no-coverage", population = 6, generations = 1, limit = "50ms", observe-limit = "50ms" }
 scale.workstation = { repeats = 1, measure-limit = "200ms" }
 arm = [{ name = "default" }]
 "#;
@@ -24,11 +24,13 @@ const TASK: &str = "experiment task out --run default/001";
 const RUN: &str = "out/runs/default/001";
 const RESULTS: &str = "out/runs/default/001/result_set.csv";
 
-fn finished(specification: &str) -> Folder {
-    let folder = Folder::new("", &["z3str3", "cvc4"]);
-    folder.write("tiny.toml", specification);
-    folder.run("experiment run tiny.toml --out out");
-    folder
+fn finished() -> Folder {
+    Folder::shared("tiny-experiment", || {
+        let folder = Folder::new("", &["z3str3", "cvc4"]);
+        folder.write("tiny.toml", TINY);
+        folder.run("experiment run tiny.toml --out out");
+        folder
+    })
 }
 
 fn measured(folder: &Folder) -> Vec<u32> {
@@ -51,7 +53,7 @@ fn solvers_of(parent: u32) -> Vec<PathBuf> {
 
 #[test]
 fn several_jobs_search_and_then_measure_each_missing_member_once() {
-    let folder = finished(TINY);
+    let folder = finished();
     fs::remove_dir_all(folder.path(RUN)).expect("a folder");
     has(&folder.ends(2, &format!("{TASK} --jobs 0")), &["--jobs"]);
     let finish = || {
@@ -83,7 +85,7 @@ title = "Night"
 baseline = "search"
 compute = ["results"]
 settings = { instrumented = "none", generator = "seeds", seeds = "a.smt2", limit = "500ms" }
-scale.workstation = { repeats = 2, measure-limit = "50ms", triage = { budget = "5m" } }
+scale.workstation = { repeats = 2, measure-limit = "50ms", triage = { budget = "5m", confirm-limit = "500ms" } }
 arm = [{ name = "search", settings = { variant = "diverse", ladder = true, population = 2, evaluations = 1 } }]
 "#;
     folder.write("night.toml", night);
@@ -118,7 +120,7 @@ fn a_mistyped_folder_is_named_as_it_was_typed() {
 
 #[test]
 fn members_are_measured_at_once_and_an_interrupt_records_none_of_them() {
-    let folder = finished(TINY);
+    let folder = finished();
     folder.write("out/experiment.toml", folder.read("out/experiment.toml").replace("200ms", "10h"));
     fs::remove_file(folder.path(RESULTS)).expect("a file");
     for path in list_population(&folder.path(RUN)).into_values() {
@@ -146,7 +148,10 @@ fn members_are_measured_at_once_and_an_interrupt_records_none_of_them() {
 
 #[test]
 fn a_search_with_a_budget_of_wall_time_gets_one_core() {
-    let folder = finished(&TINY.replace("generations = 1", r#"generations = 1, budget = "10h""#));
+    let folder = finished();
+    let plan = folder.read("out/experiment.toml");
+    let with_budget = plan.replace("generations = 1", "generations = 1\nbudget = '10h'");
+    folder.write("out/experiment.toml", with_budget);
     fs::remove_dir_all(folder.path(RUN)).expect("a folder");
     has(&folder.ends(2, &format!("{TASK} --jobs 2")), &["elapsed time", "leave out --jobs"]);
     assert!(!folder.path(RUN).exists());

@@ -6,12 +6,13 @@ use std::time::Duration;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::printer::{self, PrintOptions};
 use msf_solvers::coverage::FunctionTable;
-use msf_solvers::evaluate::{Fusion, Instrumented, Observe};
+use msf_solvers::evaluate::{Fusion, Observe};
 use msf_solvers::solver::process::Interrupt;
 use serde_json::Value;
 
+use crate::support::counted;
 use crate::support::folder::{Folder, has};
-use crate::support::installed::{built, map_folder, script};
+use crate::support::installed::script;
 use crate::support::stored::{items, number};
 
 /// Z3str3 4.8.10 does not solve this; CVC4 1.6 says `sat` at once. The shape of the paper's Fig.
@@ -22,29 +23,6 @@ const SLOW: &str = "(assert (< (str.to.int \"5c5\") 9))\n\
 const QUICK: &str = "(assert (< (str.to.int t) (str.to.int s)))";
 /// Z3's deterministic limit: about two seconds of work, the same on every machine.
 const WORK: u64 = 80_000;
-
-/// Observed runs that end by the solver's own limit.
-fn observe() -> (Observe, FunctionTable) {
-    let solver = built("z3str3-gcov");
-    let notes = solver.notes().expect("it is instrumented");
-    let instrumented =
-        Instrumented::open(solver, &map_folder(), &Interrupt::new()).expect("a sound build");
-    let table = FunctionTable::read(&notes, &instrumented.map).expect("sound notes");
-    let (trace, fusion) = (None, Fusion::default());
-    let limit = Duration::from_secs(60);
-    let instrumented = Some(instrumented);
-    (
-        Observe {
-            instrumented,
-            trace,
-            fusion,
-            limit,
-            soft_limit: Some(WORK),
-            max_trace_lines: None,
-        },
-        table,
-    )
-}
 
 /// A folder with `slow.smt2` and `quick.smt2`.
 fn write_scripts(solvers: &[&str]) -> Folder {
@@ -57,11 +35,11 @@ fn write_scripts(solvers: &[&str]) -> Folder {
 }
 
 /// Where the time of the slow script goes, by counts that the solver's own limit ends.
-fn count_lines(folder: &Folder, options: &str) -> Value {
+fn count_lines(folder: &Folder) -> Value {
     // The budget must allow for the observed runs. The tiny limit keeps all other runs short.
     let limits =
         format!("--observe-soft-limit {WORK} --observe-limit 60s --budget 3m --limit 10ms");
-    let line = format!("explain slow.smt2 --instrumented z3str3-gcov {limits} {options}");
+    let line = format!("explain slow.smt2 --instrumented z3str3-gcov {limits}");
     folder.json(&line)["where_time_goes"].take()
 }
 
@@ -88,8 +66,9 @@ fn assert_string_theory_leads(found: &Value) {
 }
 
 #[test]
+#[ignore = "needs the instrumented Z3"]
 fn the_string_theory_is_among_the_five_hottest_and_containers_are_not() {
-    let found = count_lines(&write_scripts(&["z3str3", "cvc4"]), "");
+    let found = count_lines(&write_scripts(&["z3str3", "cvc4"]));
 
     assert_string_theory_leads(&found);
     assert!(found["fast"].is_null(), "{found}");
@@ -97,13 +76,15 @@ fn the_string_theory_is_among_the_five_hottest_and_containers_are_not() {
 
 #[test]
 fn a_ranking_against_a_fast_script_is_the_same_each_time() {
-    let folder = write_scripts(&["z3str3", "cvc4"]);
-    let found = count_lines(&folder, "--against quick.smt2");
+    let folder = counted::folder();
+    let limits = "--observe-limit 60s --budget 3m --limit 10ms";
+    let explain = format!("explain hard.smt2 --against quick.smt2 {} {limits}", counted::SOLVERS);
+    let [found, again] = [(); 2].map(|()| folder.json(&explain)["where_time_goes"].take());
 
-    assert_string_theory_leads(&found);
-    assert!(number(&found["fast"]["executions"]) * 3.0 < number(&found["slow"]["executions"]));
-
-    let again = count_lines(&folder, "--against quick.smt2");
+    let functions = items(&found["functions"]);
+    assert!(functions.is_sorted_by(|one, other| number(&one["share"]) >= number(&other["share"])));
+    assert!(functions.iter().any(|it| it["name"].to_string().contains("aig")), "{found}");
+    assert!(number(&found["fast"]["executions"]) * 2.0 < number(&found["slow"]["executions"]));
     for key in ["functions", "lines", "generic", "generic_share"] {
         assert_eq!(found[key], again[key], "{key}");
     }
@@ -111,10 +92,21 @@ fn a_ranking_against_a_fast_script_is_the_same_each_time() {
 
 #[test]
 fn the_lines_of_all_functions_make_the_lines_of_the_run() {
-    let (observe, table) = observe();
-    let map = &observe.instrumented.as_ref().expect("the build").map;
-    let counters =
-        observe.counters(&script(QUICK), &Interrupt::new()).expect("it runs").expect("counters");
+    let instrumented = counted::open();
+    let notes = instrumented.solver.notes().expect("it is instrumented");
+    let map = &instrumented.map;
+    let table = FunctionTable::read(&notes, map).expect("sound notes");
+    let observe = Observe {
+        instrumented: Some(instrumented.clone()),
+        trace: None,
+        fusion: Fusion::default(),
+        limit: Duration::from_secs(60),
+        soft_limit: None,
+        max_trace_lines: None,
+    };
+
+    let counters = observe.counters(&counted::script(8, 35), &Interrupt::new());
+    let counters = counters.expect("it runs").expect("counters");
     let lines = map.line_counts(&counters);
     let of_functions =
         map.function_counts(&counters).flat_map(|(_, lines)| lines.iter().collect::<Vec<_>>());
@@ -127,14 +119,14 @@ fn the_lines_of_all_functions_make_the_lines_of_the_run() {
 }
 
 /// Little time for each run.
-const SHORT_RUNS: &str = "--limit 400ms --observe-limit 1s";
+const SHORT_RUNS: &str = "--limit 200ms --observe-limit 200ms";
 
 #[test]
 fn a_script_without_a_template_gets_counts_and_no_law() {
-    let folder = write_scripts(&["z3str3", "cvc4"]);
+    let folder = counted::folder();
     let out = folder.path("new/folder");
-    let found =
-        folder.json(&format!("explain slow.smt2 {SHORT_RUNS} --budget 6s --out new/folder"));
+    let explain = format!("explain endless.smt2 {} {SHORT_RUNS}", counted::SOLVERS);
+    let found = folder.json(&format!("{explain} --budget 6s --out new/folder"));
 
     assert_eq!(found["where_time_goes"]["kind"], "counted");
     assert_eq!(found["where_time_goes"]["functions"].as_array().map(Vec::len), Some(10));

@@ -12,7 +12,7 @@ use mulstringfuzz::{
 use crate::support::folder::{Folder, has};
 
 /// Scripts that neither solver answers would otherwise take most of the time.
-const LIMIT: Duration = Duration::from_millis(500);
+const LIMIT: Duration = Duration::from_millis(100);
 
 /// Scripts that assert this, with a random number in place of `N`.
 #[derive(Debug)]
@@ -54,7 +54,7 @@ fn plain(folder: &Folder) -> Fuzzer {
     folder.link("same", "z3@5.4.2");
     Fuzzer::new(&folder.path("same").to_string_lossy(), "z3@5.4.2")
         .limit(LIMIT)
-        .generations(2)
+        .generations(1)
         .jobs(NonZeroUsize::MIN)
 }
 
@@ -82,7 +82,7 @@ fn added_parts_make_and_rank_scripts_and_a_stateful_objective_comes_to_the_same_
     has(&folder.read("run/evaluations.csv"), &[",lengths,", ",negate,"]);
 
     has(&without_mutator.resume(&run).expect_err("a refusal").to_string(), &["mutators", "negate"]);
-    fuzzer.generations(3).resume(&run).expect("it goes on");
+    fuzzer.generations(2).resume(&run).expect("it goes on");
     let resumed = seen();
     assert!(resumed.len() > first.len() && resumed.starts_with(&first));
 

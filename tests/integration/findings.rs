@@ -69,7 +69,8 @@ fn a_wrong_unsat_of_an_incremental_script_gets_an_assignment() {
 #[test]
 fn a_comparison_gives_a_wrong_answer_its_release_and_does_not_count_it_as_solved() {
     let folder = Folder::new(WRONG_LATER, &["z3@4.8.10", "z3@4.8.9"]);
-    let compared = folder.json("compare a.smt2 --target z3@4.8.10 --reference z3@4.8.9 --out out");
+    let compared =
+        folder.json("compare a.smt2 --target z3@4.8.10 --reference z3@4.8.9 --limit 1s --out out");
 
     let finding = &compared["findings"][0];
     has(&finding["because"].to_string(), &["z3@4.8.10 is the first bad release after z3@4.8.9"]);

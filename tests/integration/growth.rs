@@ -12,6 +12,8 @@ use crate::support::timing::wait_until;
 
 const PAIR: &str = "--target cvc5@1.4.2 --reference cvc4";
 const SOLVERS: [&str; 2] = ["cvc5@1.4.2", "cvc4"];
+/// A size must take a second to count, so longer limits would show nothing more.
+const LIMITS: &str = "--limit 1s --confirm-limit 1s";
 const FUNCTION: &str = "AssertionPipeline::push_back";
 
 /// cvc5 splits a conjunction without a cache, so it visits each level three times for each visit of
@@ -126,7 +128,7 @@ fn growth_between_releases_gets_its_first_bad_release_and_its_cure() {
 
     // If no template were found, a reduction without a budget would take over half an hour.
     let pair = "--target cvc5@1.4.2 --reference cvc5@1.3.2";
-    let list = folder.json(&format!("triage a.smt2 {pair} --budget 4m --out out"));
+    let list = folder.json(&format!("triage a.smt2 {pair} {LIMITS} --budget 4m --out out"));
     let defect = &list["defects"][0];
     assert_eq!(defect["kind"], "growth", "{list:#}");
     assert_eq!(defect["cause"]["diagnosis"]["first_bad"], "1.4.0", "{defect:#}");
@@ -163,7 +165,7 @@ fn an_issue_names_the_pass_that_repeats_the_work_and_a_quick_twin() {
     let folder = Folder::new(&format!("{script}(check-sat)"), &["cvc5@1.4.2", "z3@5.4.1"]);
 
     let pair = "--target cvc5@1.4.2 --reference z3@5.4.1";
-    let list = folder.json(&format!("triage a.smt2 {pair} --budget 4m --out out"));
+    let list = folder.json(&format!("triage a.smt2 {pair} {LIMITS} --budget 4m --out out"));
     let chain = &list["defects"][0]["cause"]["growth"]["chain"];
     has(chain["repeater"].as_str().unwrap_or_default(), &["NonClausalSimp::applyInternal"]);
 
@@ -180,7 +182,7 @@ fn a_search_of_templates_is_resumed_replayed_and_reported() {
         templates["tried"].as_u64().expect("a count")
     };
 
-    let options = "--generator growth --jobs 2 --no-confirm --no-learn";
+    let options = "--generator growth --pop 4 --jobs 2 --no-confirm --no-learn";
     let said = folder.run(&format!("fuzz {PAIR} {options} --generations 0 --out run"));
     let first = tried("run");
     has(&said, &[&format!("tried {first} templates")]);
@@ -224,9 +226,8 @@ fn an_issue_has_other_versions_at_the_last_size_and_none_of_the_users_words() {
     let folder = Folder::new("", &["cvc5@1.4.2", "cvc5@1.4.0", "cvc4"]);
     folder.write("zqx/zqx.smt2", name_conjunctions("zqxFlag", MARK, 24));
 
-    let list = folder.json(&format!(
-        "triage zqx/zqx.smt2 {PAIR} --limit 1s --confirm-limit 1s --also cvc5@1.4.0 --out zqx/out"
-    ));
+    let list = folder
+        .json(&format!("triage zqx/zqx.smt2 {PAIR} {LIMITS} --also cvc5@1.4.0 --out zqx/out"));
     let defect = &list["defects"][0];
     assert_eq!(defect["kind"], "growth", "{list:#}");
     assert_eq!(defect["versions"]["solvers"][0], "cvc5@1.4.0", "{defect:#}");

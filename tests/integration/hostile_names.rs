@@ -7,7 +7,7 @@ use std::process::Command;
 
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 
-use crate::support::shell_solver::{EXPERIMENT, solver_that};
+use crate::support::shell_solver::{EXPERIMENT, program_without_real_solvers, solver_that};
 
 /// A tag, a link, and two commands that leave a file in the folder where they run.
 const EVIL: &str = "<evil>[a](evil)$(touch broken)`touch broken`";
@@ -49,7 +49,7 @@ fn markup_in(page: &str, folder: &Path) -> Vec<String> {
 
 /// Runs the program with the words of `verb`, followed by `names` as they are.
 fn succeed(folder: &Path, verb: &str, names: &[String]) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    let mut command = program_without_real_solvers();
     command.current_dir(folder).args(verb.split_whitespace()).args(names);
     let ended = command.output().expect("the program starts");
     assert!(ended.status.success(), "{verb}: {}", String::from_utf8_lossy(&ended.stderr));

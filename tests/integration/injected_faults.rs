@@ -20,7 +20,7 @@ use tempfile::TempDir;
 
 use crate::support::faults::{Kind, at_change, with_jumping_calendar, with_sleeping_machine};
 use crate::support::own_process::test_name;
-use crate::support::shell_solver::{EXPERIMENT, solver_that};
+use crate::support::shell_solver::{EXPERIMENT, program_without_real_solvers, solver_that};
 use crate::support::stored::{read_column, read_json};
 use crate::support::sweep::Sweep;
 use crate::support::timing::{PATIENCE, has_ended, runs_after, wait_until};
@@ -48,7 +48,7 @@ fn place(mine: &str) -> TempDir {
 
 /// The program in a folder, with arguments between spaces.
 fn program(folder: &Path, arguments: &str) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    let mut command = program_without_real_solvers();
     command.current_dir(folder).args(arguments.split_whitespace());
     command
 }

@@ -1,20 +1,20 @@
 //! A solver that is killed at its CPU limit yields its coverage and its trace every time, and
 //! leaves nothing behind.
 //!
-//! One test, alone in its process: it looks at all that the process holds.
+//! Each test is alone in its process: it looks at all that the process holds.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::{Fusion, Instrumented, Observe, Observed};
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::trace::TraceLines;
 
+use crate::support::counted;
 use crate::support::installed::{built, map_folder, script};
 use crate::support::own_process::passed_in_own_process;
-
-const RUNS: usize = 100;
 
 fn names(folder: &Path) -> Vec<String> {
     let entries = fs::read_dir(folder).expect("a folder");
@@ -45,47 +45,71 @@ fn left_behind() -> Vec<String> {
         .collect()
 }
 
-fn is_complete(seen: &Observed) -> bool {
-    seen.coverage.as_ref().is_some_and(|lines| lines.len() > 10_000)
-        && seen.trace.as_ref().is_some_and(|events| events.len() > 1000)
+fn observe(instrumented: Instrumented, trace: Option<TraceLines>, limit: Duration) -> Observe {
+    Observe {
+        instrumented: Some(instrumented),
+        trace,
+        fusion: Fusion::Fused,
+        limit,
+        soft_limit: None,
+        max_trace_lines: None,
+    }
+}
+
+fn run(observe: &Observe, script: &Script) -> Observed {
+    let solver = &observe.instrumented.as_ref().expect("a build").solver;
+    observe.run(script, solver, &Interrupt::new()).expect("the solver runs")
+}
+
+fn assert_killed_runs(
+    runs: usize,
+    observe: &Observe,
+    script: &Script,
+    is_complete: impl Fn(&Observed) -> bool,
+) {
+    let before = (left_behind(), shared_memory());
+    for number in 0..runs {
+        let seen = run(observe, script);
+        let seconds = seen.cpu_seconds;
+        assert!(seconds >= observe.limit.as_secs_f64(), "run {number} ended after {seconds} s");
+        assert!(is_complete(&seen), "run {number} is incomplete");
+    }
+    assert_eq!((left_behind(), shared_memory()), before);
 }
 
 #[test]
+fn a_run_killed_at_its_limit_shows_its_coverage_and_leaves_nothing() {
+    if passed_in_own_process() {
+        return;
+    }
+    let observe = observe(counted::open(), None, Duration::from_millis(100));
+    let has_lines = |seen: &Observed| seen.coverage.as_ref().is_some_and(|it| it.len() > 500);
+
+    // The first run makes what later ones use again.
+    let script = counted::script(64, counted::ENDLESS);
+    run(&observe, &script);
+    assert_killed_runs(5, &observe, &script, has_lines);
+}
+
+#[test]
+#[ignore = "needs the instrumented Z3"]
 fn a_run_killed_at_its_limit_always_shows_its_coverage_and_trace_and_leaves_nothing() {
     if passed_in_own_process() {
         return;
     }
     let instrumented =
         Instrumented::open(built("z3str3-gcov"), &map_folder(), &Interrupt::new()).expect("sound");
-    let solver = instrumented.solver.clone();
-    let mut observe = Observe {
-        instrumented: Some(instrumented),
-        trace: Some(TraceLines::Raw),
-        fusion: Fusion::Fused,
-        limit: Duration::from_secs(20),
-        soft_limit: None,
-        max_trace_lines: None,
-    };
+    let mut observe = observe(instrumented, Some(TraceLines::Raw), Duration::from_secs(20));
     let script = script("(assert (> (str.indexof \"kL?]q7mm4x\" t n) (str.to.int s)))");
-    let run = |observe: &Observe| {
-        observe.run(&script, &solver, &Interrupt::new()).expect("the solver runs")
+    let is_complete = |seen: &Observed| {
+        seen.coverage.as_ref().is_some_and(|lines| lines.len() > 10_000)
+            && seen.trace.as_ref().is_some_and(|events| events.len() > 1000)
     };
+
     // Z3's deterministic limit shows how long this machine needs to get far enough.
-    let mut by_work =
-        (0..8).map(|step| run(&Observe { soft_limit: Some(250 << step), ..observe.clone() }));
-    let needed = by_work.find(is_complete).expect("a run that gets far enough").cpu_seconds;
-    observe.limit = Duration::from_secs_f64(2.5 * needed);
-    let (before, held) = (left_behind(), shared_memory());
-    let mut complete = 0;
-    for _ in 0..RUNS {
-        let seen = run(&observe);
-        assert!(
-            seen.cpu_seconds >= observe.limit.as_secs_f64(),
-            "it was not killed: {} s",
-            seen.cpu_seconds
-        );
-        complete += usize::from(is_complete(&seen));
-    }
-    assert_eq!(complete, RUNS);
-    assert_eq!((left_behind(), shared_memory()), (before, held));
+    let within =
+        |step: u32| run(&Observe { soft_limit: Some(250_u64 << step), ..observe.clone() }, &script);
+    let needed = (0..8).map(within).find(is_complete).expect("a run that gets far enough");
+    observe.limit = Duration::from_secs_f64(2.5 * needed.cpu_seconds);
+    assert_killed_runs(100, &observe, &script, is_complete);
 }

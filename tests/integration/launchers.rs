@@ -243,7 +243,7 @@ fn a_run_ends_at_its_limits_and_when_it_is_interrupted() {
             (answer, run.stopped)
         };
         let nobody = Interrupt::new();
-        assert_eq!(end(Limits::cpu(0.5), &nobody), (Answer::Timeout, Some(Stopped::Cpu)), "{name}");
+        assert_eq!(end(Limits::cpu(0.2), &nobody), (Answer::Timeout, Some(Stopped::Cpu)), "{name}");
         assert_eq!(
             end(Limits { wall_seconds: 0.2, ..ample }, &nobody),
             (Answer::Timeout, Some(Stopped::Wall)),

@@ -6,7 +6,7 @@ use std::io::Read;
 use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
 
-use crate::support::shell_solver::solver_that;
+use crate::support::shell_solver::{program_without_real_solvers, solver_that};
 use crate::support::timing::{PATIENCE, runs_after};
 
 /// Answers as a solver does to what it is asked besides.
@@ -17,7 +17,7 @@ fn fuzz(folder: &Path, target: &str) -> Command {
     let profiles = folder.join("own.toml");
     let solvers = [solver_that(folder, "mine", target), solver_that(folder, "other", READY)];
     fs::write(&profiles, solvers.concat()).expect("a file");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    let mut command = program_without_real_solvers();
     command
         .args([
             "fuzz",
@@ -72,7 +72,7 @@ fn a_reader_of_standard_error_that_left_does_not_end_a_run() {
     drop(child.stderr.take());
     assert_eq!(end_of(child).code(), Some(0));
     assert!(folder.path().join("run/summary.json").is_file());
-    let missing = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"))
+    let missing = program_without_real_solvers()
         .args(["check", "/nonexistent.smt2"])
         .stderr(File::options().write(true).open("/dev/full").expect("/dev/full"))
         .status()

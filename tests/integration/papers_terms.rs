@@ -152,7 +152,7 @@ fn a_census_gives_each_script_its_causes_and_examines_no_copy() {
 #[test]
 fn a_table_that_a_release_has_begun_goes_on_with_its_settings() {
     let folder = folder();
-    let options = "--scale smoke --instrumented none --solver-budget 200ms --out e";
+    let options = "--scale smoke --instrumented none --limit 100ms --solver-budget 100ms --out e";
     let released = include_str!("../releases/table1-cec9afd.toml");
     folder.write("released.toml", released);
     folder.run(&format!("experiment run released.toml {options} --repeats 1 --arms default"));

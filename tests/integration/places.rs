@@ -66,7 +66,7 @@ fn a_merge_lists_once_the_wrong_answer_that_two_runs_have_found() {
     for run in ["run1", "run2"] {
         folder.run(&format!(
             "fuzz --target z3str3 --reference z3seq --instrumented none --generator seeds \
-             --seeds seeds --evaluations 1 --limit 1s --out {run}"
+             --seeds seeds --evaluations 1 --limit 200ms --out {run}"
         ));
     }
 

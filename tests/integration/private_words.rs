@@ -49,14 +49,15 @@ fn no_subcommand_writes_a_marked_word_for_others() {
     let file = "zqx/in/slow.smt2";
     let seed = "(declare-const zqxText String)(assert (distinct zqxText \"zqx\"))(check-sat)";
     folder.write("zqx/zqx-seeds/zqx.smt2", seed);
-    let search = "--variant no-coverage --pop 2 --generations 0 --no-hunt --seed 1";
+    let search =
+        "--variant no-coverage --pop 2 --generations 0 --observe-limit 50ms --no-hunt --seed 1";
     let others = [
         format!("triage {file} {pair} --budget 1s --out zqx/stopped"),
         format!("fuzz --seeds zqx/zqx-seeds {pair} {search} --no-triage --out zqx/run"),
         "mark zqx/compared/triage 1 --wont-fix meant --decisions zqx/marks.toml".to_owned(),
         "status zqx/run".to_owned(),
         "report zqx/run --out zqx/report".to_owned(),
-        format!("explain {file} {pair} --budget 3s --out zqx/explained"),
+        format!("explain {file} {pair} --budget 1s --out zqx/explained"),
         format!("matrix {file} --solver zqx/z3 --solver z3@5.4.2 --limit {limit} --out zqx/matrix"),
         format!("reduce {file} --keep 'script:grep -q in_re' --out zqx/reduced.smt2"),
         format!("regress {file} --target z3@5.4.2 --junit zqx/junit.xml"),
@@ -99,7 +100,7 @@ fn hunt(folder: &Folder, word: &str) -> String {
 fn a_night_knows_that_an_earlier_one_had_seeds() {
     let folder = Folder::new("(declare-const zqx Int)(assert (> zqx 0))(check-sat)", &["z3@5.4.2"]);
     let fuzz = "fuzz --target z3@5.4.2 --reference z3@5.4.2 --variant no-coverage \
-                --evaluations 1 --no-hunt";
+                --limit 100ms --observe-limit 50ms --evaluations 1 --no-confirm --no-hunt";
 
     folder.run(&format!("{fuzz} --seeds a.smt2 --out first"));
     for (known, out) in [("first", "second"), ("second", "third")] {

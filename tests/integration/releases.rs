@@ -6,6 +6,7 @@ mod format_4;
 mod format_5;
 mod format_6;
 mod format_7;
+mod format_8;
 mod interface;
 mod stored;
 
@@ -17,8 +18,9 @@ use crate::support::installed::cache;
 use crate::support::sweep::Sweep;
 
 /// The commits that are releases.
-const RELEASES: [&str; 6] = ["7ab8eb1", "6aea6c8", "cec9afd", "df47eb4a", "39214868", LAST_RELEASE];
-const LAST_RELEASE: &str = "1ca5684e";
+const RELEASES: [&str; 7] =
+    ["7ab8eb1", "6aea6c8", "cec9afd", "df47eb4a", "39214868", "1ca5684e", LAST_RELEASE];
+const LAST_RELEASE: &str = "ffe9cdd6";
 
 fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/releases")
@@ -41,6 +43,8 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 pub(crate) struct Left {
     release: &'static str,
     folder: tempfile::TempDir,
+    /// Where today's program finds its solvers.
+    cache: PathBuf,
 }
 
 impl Left {
@@ -63,7 +67,7 @@ impl Left {
                 .expect("writable");
             }
         }
-        Left { release, folder }
+        Left { release, folder, cache: cache.folder().to_owned() }
     }
 
     fn by_every_release() -> impl Iterator<Item = Left> {
@@ -93,6 +97,7 @@ impl Left {
         let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
         command
             .args(words.split_whitespace())
+            .env("MULSTRINGFUZZ_CACHE", &self.cache)
             .current_dir(self.folder.path())
             .output()
             .expect("the program starts")

@@ -2,9 +2,9 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Output;
 
-use crate::support::shell_solver::solver_that;
+use crate::support::shell_solver::{program_without_real_solvers, solver_that};
 
 /// Answers as a solver does to what it is asked besides.
 const READY: &str = "echo sat; if grep -q get-model \"$1\"; then echo '()'; fi";
@@ -20,7 +20,7 @@ fn solvers(mine: &str) -> tempfile::TempDir {
 
 /// The program in a folder.
 fn program(folder: &Path, arguments: &[&str]) -> Output {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    let mut program = program_without_real_solvers();
     program.current_dir(folder).args(arguments).output().expect("the program starts")
 }
 

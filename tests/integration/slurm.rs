@@ -104,6 +104,7 @@ impl Drop for Cluster {
 const SUBMIT: [&str; 4] = ["--engine", "slurm", "--slurm-memory", "1G"];
 
 #[test]
+#[ignore = "needs Slurm and the instrumented Z3"]
 fn an_experiment_on_a_cluster_survives_the_kill_of_a_run() {
     let experiment = Experiment::new();
     let cluster = Cluster::start();

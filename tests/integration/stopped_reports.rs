@@ -130,7 +130,7 @@ fn reports_of_stopped_runs_and_hunts_agree_with_a_rerun() {
     let mut checked = 0;
     for round in 0..10 * wanted {
         let (command, longest) = match round % 5 {
-            2 => (format!("{RUN} --limit {limit} --confirm-limit {limit}"), 5000),
+            2 => (format!("{RUN} --limit {limit} --confirm-limit {limit}"), 2000),
             4 => (format!("{HUNT} storm"), 2000),
             _ => (format!("{HUNT} none"), 2000),
         };

@@ -133,7 +133,8 @@ fn a_reduction_keeps_its_result_although_the_input_has_definitions_and_other_que
     );
     let folder = Folder::new(&script, &["z3@5.5.0", "z3@5.4.2"]);
     let limit = users_limit_for("z3@5.4.2", &script);
-    has(&folder.run(&format!("{KEEP_SLOW} --limit {}", option(limit))), &["keeping query 2 of 3"]);
+    let limits = format!("--limit {} --reference-limit {}", option(limit), option(limit / 2));
+    has(&folder.run(&format!("{KEEP_SLOW} {limits}")), &["keeping query 2 of 3"]);
     assert!(!folder.read("b.smt2").contains("define-fun"));
 }
 

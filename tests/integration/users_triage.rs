@@ -35,7 +35,8 @@ fn run_with_only(folder: &Folder, releases: &[&str], code: i32, line: &str) -> S
 fn without_a_quick_solver_a_script_is_located_and_with_one_it_is_a_defect() {
     let padded = format!("(declare-const spare Int)(assert (> spare 7)){SLOW}");
     let folder = Folder::new(&padded, &["z3@5.4.2", "z3@5.5.0"]);
-    let common = format!("a.smt2 --target z3@5.5.0 --limit {}", limit("z3@5.4.2", SLOW));
+    let limit = limit("z3@5.4.2", SLOW);
+    let common = format!("a.smt2 --target z3@5.5.0 --limit {limit} --confirm-limit {limit}");
 
     let said = run_with_only(&folder, &["5.5.0"], 5, &format!("triage {common} --fail-on-defect"));
     has(&said, &["No defect without a quick reference, but 1 cause", "| no reference |"]);
@@ -44,7 +45,7 @@ fn without_a_quick_solver_a_script_is_located_and_with_one_it_is_a_defect() {
     assert!(!folder.read("triaged/clusters/001/reduced.smt2").contains('7'));
     assert!(!folder.path("triaged/issue.md").exists());
 
-    let reduce = format!("reduce {common} --keep slow --max-tests 4 --confirm-limit 0s");
+    let reduce = format!("reduce {common} --keep slow --max-tests 4");
     has(&run_with_only(&folder, &["5.5.0"], 0, &reduce), &["slow, without a reference"]);
 
     let said = run_with_only(&folder, &["5.4.2"], 0, &format!("triage {common} --no-explain"));
@@ -146,7 +147,8 @@ fn a_cause_names_the_operators_of_its_regular_expression() {
     let limit = limit("z3@5.5.0", &script);
 
     let list = folder.json(&format!(
-        "triage a.smt2 --target cvc4@1.8 --reference z3@5.5.0 --limit {limit} --no-explain"
+        "triage a.smt2 --target cvc4@1.8 --reference z3@5.5.0 --limit {limit} \
+         --confirm-limit {limit} --no-explain"
     ));
     has(&list["defects"][0]["cause"]["summary"].to_string(), &["`re.loop`", "`re.opt`"]);
 }

@@ -4,7 +4,7 @@ use crate::support::folder::{Folder, has};
 use crate::support::sweep::Sweep;
 
 const ALONE: &str =
-    "--limit 500ms --no-learn --no-confirm --no-triage --no-hunt --instrumented none";
+    "--limit 200ms --no-learn --no-confirm --no-triage --no-hunt --instrumented none";
 
 #[test]
 #[ignore = "a long check"]

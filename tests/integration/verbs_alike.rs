@@ -93,7 +93,7 @@ fn a_run_starts_from_a_file_a_folder_or_standard_input_and_its_triage_has_its_so
     let folder = folder();
     let at = folder.path();
     for (seeds, out, count) in [("-", "one", 1), ("in/a.smt2", "two", 1), ("in", "three", 2)] {
-        let search = "--target z3seq --limit 300ms --pop 4 --generations 0 --no-confirm \
+        let search = "--target z3seq --limit 300ms --pop 2 --generations 0 --no-confirm \
                       --no-triage --no-hunt";
         run(at, &format!("fuzz -i {seeds} {search} -o {out}"), 0);
         let rows = fs::read_to_string(at.join(out).join("evaluations.csv")).expect("a record");

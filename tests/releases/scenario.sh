@@ -4,8 +4,9 @@
 #
 # `scripts/releases/record-release.sh` packs what a release leaves. The tests run the same commands on today's program, and compare.
 # Options here must stay those of the first release, but in the last parts, which earlier releases skip.
-#   --help-only   only help/
-#   --stored      also default/, work/, general/, niches/, caused/, templates/ and grown/: results whose contents chance decides
+#   --help-only     only help/
+#   --no-z3-build   without the instrumented Z3
+#   --stored        also default/, work/, general/, niches/, caused/, templates/, grown/ and suspected/: results whose contents chance decides
 set -euo pipefail
 
 mkdir help printed seeds wrong
@@ -83,9 +84,11 @@ help
 help experiment task
 [ "${1:-}" != --help-only ] || exit 0
 limits=(--limit 400ms --confirm-limit 400ms --jobs 1)
+counted=()
+[ "${1:-}" != --no-z3-build ] || counted=(--instrumented none)
 use setup setup z3str3 cvc4 cvc4@1.8 z3seq cvc5@1.0.3 --json
 use solvers solvers z3str3 --json
-use fuzz-paper fuzz --variant default --seeds seeds --pop 4 --generations 2 "${limits[@]}" --observe-limit 100ms \
+use fuzz-paper fuzz "${counted[@]}" --variant default --seeds seeds --pop 4 --generations 2 "${limits[@]}" --observe-limit 100ms \
     --trace-max-lines 200 --no-confirm --no-triage --no-hunt --out paper --json
 plain=(--instrumented none --seeds seeds "${limits[@]}" --observe-limit 100ms --trace-max-lines 200)
 use fuzz-confirmed fuzz "${plain[@]}" --pop 1 --generations 1 --no-triage --no-hunt --out confirmed --fail-on-defect --json
@@ -151,6 +154,12 @@ if [ -f help/mulstringfuzz_compare.txt ]; then
     [ "${1:-}" != --stored ] || mulstringfuzz compare "${compared[@]}" --out caused >/dev/null
 fi
 
+# What came with the seventh release.
+if [ -f help/mulstringfuzz_mark.txt ]; then
+    use mark mark confirmed 1 --filed https://example.org/1 --decisions decisions.toml
+    use regress-marked regress confirmed --target z3str3 --decisions decisions.toml --json
+fi
+
 [ "${1:-}" = --stored ] || exit 0
 # This is slow for Z3str3, and has only the paper's operators.
 echo '(declare-const a String)(declare-const b Int)(declare-const c String)(assert (> (str.len a) (str.indexof "a" c b)))(check-sat)' \
@@ -172,3 +181,8 @@ for level in {24..1}; do
 done
 echo "(set-logic ALL)(declare-const t0 Bool)(assert $term)(check-sat)" >levels.smt2
 mulstringfuzz triage levels.smt2 --target cvc5@1.4.2 --reference cvc4 --jobs 1 --out grown >/dev/null
+
+# The seventh release keeps a search's wrong answers in its store. Z3str3 calls this satisfiable.
+[ -f help/mulstringfuzz_mark.txt ] || exit 0
+echo '(set-logic QF_S)(declare-fun t () String)(assert (str.< t t))(check-sat)' >less.smt2
+mulstringfuzz fuzz --instrumented none --generator seeds --seeds less.smt2 "${limits[@]}" --evaluations 1 --out suspected >/dev/null

@@ -1,11 +1,11 @@
 //! Promise 2 for what 0.6.0 first stored: templates, and defects that grow with size.
 
-use super::{LAST_RELEASE, Left};
+use super::{Left, RELEASES};
 use crate::support::installed::solver;
 
 #[test]
 fn the_default_search_replays_and_resumes() {
-    Left::by(LAST_RELEASE).assert_opens_whole("general", "work", ["z3@5.5.0", "z3@5.4.2"]);
+    Left::by(RELEASES[5]).assert_opens_whole("general", "work", ["z3@5.5.0", "z3@5.4.2"]);
 }
 
 #[test]
@@ -13,7 +13,7 @@ fn a_search_of_templates_keeps_its_candidates_and_goes_on() {
     for name in ["z3@5.5.0", "cvc5@1.4.2"] {
         solver(name);
     }
-    let left = Left::by(LAST_RELEASE);
+    let left = Left::by(RELEASES[5]);
     let stored = left.json("templates/summary.json");
 
     let resumed = left.printed_json(
@@ -28,7 +28,7 @@ fn a_growth_defect_keeps_its_number_its_law_and_its_program() {
     for name in ["cvc5@1.4.2", "cvc4"] {
         solver(name);
     }
-    let left = Left::by(LAST_RELEASE);
+    let left = Left::by(RELEASES[5]);
     let stored = &left.json("grown/triage.json")["defects"][0];
     let program = left.read("grown/clusters/001/grow.py");
 

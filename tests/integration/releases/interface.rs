@@ -9,27 +9,17 @@ use std::process::Command;
 use serde_json::Value;
 
 use super::{LAST_RELEASE, Left, files, fixtures};
+use crate::support::sweep::is_whole;
 
 /// One line for each thing that a program can depend on.
 type Interface = BTreeSet<String>;
 
 /// What the last release had and this version has not: files and keys with all that is in them, each
 /// with the words by which the changelog gives its upgrade step.
-const REMOVED: [(&str, &str); 13] = [
-    ("explain.json .growth", "`explain --json` has no `growth`"),
-    ("explained/growth.csv", "`growth.csv`"),
-    ("explained/growth.svg", "`growth.svg`"),
-    ("/screening.toml", "`screening.toml`"),
-    ("summary.json .confirmed", "`confirmed`"),
-    ("fuzz-paper.json .confirmed", "`confirmed`"),
-    ("fuzz-confirmed.json .confirmed", "`confirmed`"),
-    ("fuzz-replay.json .confirmed", "`confirmed`"),
-    ("fuzz-screened.json .confirmed", "`confirmed`"),
-    (".distinct_defects", "`distinct_defects`"),
-    (".untriaged_defects", "`untriaged_defects`"),
-    ("report.json .like", "`like`"),
-    ("triage.json .defects[].like", "`like`"),
-];
+const REMOVED: [(&str, &str); 0] = [];
+
+/// What only an instrumented target shows. Whole sweeps have one.
+const COUNTED: [&str; 1] = ["explain.json .where_time_goes"];
 
 /// Objects whose keys chance decides: names of solvers, seeds and answers, and which law of growth
 /// fits.
@@ -49,8 +39,8 @@ const MAPS: [&str; 9] = [
 const CORPUS_KEY: &str = "key RUN/corpus.json ";
 
 /// The folders whose contents chance decides.
-const BY_CHANCE: [&str; 7] =
-    ["default", "work", "general", "niches", "caused", "templates", "grown"];
+const BY_CHANCE: [&str; 8] =
+    ["default", "work", "general", "niches", "caused", "templates", "grown", "suspected"];
 
 /// The interface that shows in a folder which the scenario left.
 fn interface(folder: &Path) -> Interface {
@@ -197,6 +187,7 @@ fn lost(today: &Interface, kinds: &[&str]) -> Vec<String> {
         .filter(|line| kinds.iter().any(|kind| line.starts_with(kind)))
         .filter(|line| !line.starts_with(CORPUS_KEY))
         .filter(|line| !REMOVED.iter().any(|(name, _)| is_within(line, name)))
+        .filter(|line| is_whole() || !COUNTED.iter().any(|name| is_within(line, name)))
         .cloned()
         .collect()
 }
@@ -225,7 +216,8 @@ fn every_subcommand_and_flag_of_the_last_release_is_still_there() {
 
 #[test]
 fn every_exit_code_file_key_and_column_of_the_last_release_is_still_there() {
-    let lost = lost(&today(&[]), &["exit ", "file ", "key ", "column ", "place "]);
+    let arguments: &[&str] = if is_whole() { &[] } else { &["--no-z3-build"] };
+    let lost = lost(&today(arguments), &["exit ", "file ", "key ", "column ", "place "]);
     assert!(lost.is_empty(), "programs written against it need these: {lost:#?}");
 }
 

@@ -3,10 +3,13 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
+use std::process::Command;
 
 use serde_json::Value;
 
 use super::{Left, files};
+use crate::support::folder::has;
+use crate::support::gcov::compiler;
 use crate::support::installed::{built, solver};
 use crate::support::sweep::Sweep;
 
@@ -202,22 +205,16 @@ fn status_sees_every_run_and_hunt() {
 #[test]
 fn a_report_shows_every_run_and_defect() {
     for left in Left::by_every_release() {
-        let [paper, ..] = [("paper", 1), ("default", 1), ("searches", 2)].map(|(folder, runs)| {
-            let written = left.printed_json(&format!("report {folder}"));
-            assert_eq!(
-                (&written["runs"], &written["unfinished"]),
-                (&runs.into(), &0.into()),
-                "{folder}"
-            );
-            written
-        });
+        let written = left.printed_json("report paper default searches --out all");
+        assert_eq!((&written["runs"], &written["unfinished"]), (&4.into(), &0.into()));
+
         let drawn = |report: &Value| report["drawn"].as_array().expect("a list").clone();
-        let today = drawn(&paper);
+        let today = drawn(&written);
         assert!(
             drawn(&left.json("printed/report.json")).iter().all(|plot| today.contains(plot)),
             "{today:?}"
         );
-        let page = left.read("default/report/report.html");
+        let page = left.read("all/report.html");
         let mut cards = page.split("<article>").skip(1);
         assert!(
             cards.any(|card| card.contains("str.contains") && card.contains("times as fast")),
@@ -349,24 +346,26 @@ fn damage_to_an_old_run_costs_no_evaluation() {
     assert_eq!(left.read("default/generations.csv"), generations);
 }
 
+/// `scripts/test.sh --whole` builds Z3 source by source in the cache `separate`, as the releases
+/// did.
 #[test]
-fn a_run_with_coverage_resumes_on_a_new_build_of_the_same_lines() {
+#[ignore = "needs the instrumented Z3"]
+fn a_run_with_coverage_resumes_on_a_new_build_of_the_same_lines_and_on_no_other() {
     get_solvers();
-    let notes = built("z3str3-gcov").notes().expect("it is instrumented");
+    built("z3str3-gcov");
     // The stored runs counted the lines that GCC 12.2 compiles.
-    let is_same_compiler =
-        &fs::read(notes.join("shell/main.gcno")).expect("notes")[4..8] == b"*22B";
-    for left in Left::by_drawn_releases(1) {
+    let gcc = Command::new(compiler().compiler).arg("-dumpfullversion").output().expect("GCC");
+    let is_same_compiler = gcc.stdout.starts_with(b"12.2.");
+
+    for mut left in Left::by_drawn_releases(1) {
+        let refused = left.run("fuzz --resume paper");
+        has(&String::from_utf8_lossy(&refused.stderr), &["its lines differ", "UNITY=0"]);
+
         if is_same_compiler {
+            left.cache.push("separate");
             let lines = left.json("paper/summary.json")["total_lines"].as_u64();
             left.assert_resumes("paper");
             assert!(left.json("paper/summary.json")["total_lines"].as_u64() >= lines);
-        } else {
-            let refused = left.run("fuzz --resume paper");
-            assert!(
-                String::from_utf8_lossy(&refused.stderr).contains("it has other lines"),
-                "{refused:?}"
-            );
         }
     }
 }

@@ -1,5 +1,5 @@
-//! Programs in C and C++ that tests need: compiled once for all tests and processes, and again when
-//! their sources change.
+//! What several tests need, made once for all their processes: programs in C and C++ until their
+//! sources change, and our own results for one run of the tests.
 
 use std::fs;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
@@ -15,8 +15,19 @@ fn scratch_folder() -> PathBuf {
 /// The folder that `build` has filled from these `inputs`, now or earlier.
 pub(crate) fn built_once(name: &str, inputs: impl Hash, build: impl FnOnce(&Path)) -> PathBuf {
     let hash = BuildHasherDefault::<DefaultHasher>::new().hash_one(inputs);
-    let folder = scratch_folder().join(format!("{name}-{hash:x}"));
-    fs::create_dir_all(&folder).expect("a folder");
+    fill_once(&scratch_folder().join(format!("{name}-{hash:x}")), build)
+}
+
+/// The folder that `make` has filled for this run of the tests.
+#[allow(dead_code, reason = "the unit tests share no results")]
+pub(crate) fn made_once_in_this_run(name: &str, make: impl FnOnce(&Path)) -> PathBuf {
+    // Without cargo-nextest, all tests are one process.
+    let run = std::env::var("NEXTEST_RUN_ID").unwrap_or_else(|_| std::process::id().to_string());
+    fill_once(&std::env::temp_dir().join(format!("mulstringfuzz-tests-{run}/{name}")), make)
+}
+
+fn fill_once(folder: &Path, build: impl FnOnce(&Path)) -> PathBuf {
+    fs::create_dir_all(folder).expect("a folder");
     let folder = folder.canonicalize().expect("a folder");
     let lock = fs::File::create(folder.join("lock")).expect("a file");
     lock.lock().expect("a lock");

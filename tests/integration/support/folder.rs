@@ -1,11 +1,12 @@
 //! The program in a folder of its own, with real solvers.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
 
+use super::fixture::made_once_in_this_run;
 use super::installed::solver;
 
 pub(crate) struct Folder(tempfile::TempDir);
@@ -18,6 +19,19 @@ impl Folder {
         }
         let folder = Folder(tempfile::tempdir().expect("a folder"));
         folder.write("a.smt2", script);
+        folder
+    }
+
+    /// A copy of the folder that `make` returns. Tests that give one `name` share one call of it.
+    pub(crate) fn shared(name: &str, make: impl FnOnce() -> Folder) -> Self {
+        let copy = |from: &Path, to: &Path| {
+            let status = Command::new("cp").arg("-a").arg(from.join(".")).arg(to).status();
+            assert!(status.expect("cp starts").success());
+        };
+        let made = made_once_in_this_run(name, |made| copy(make().0.path(), &made.join("folder")));
+
+        let folder = Folder(tempfile::tempdir().expect("a folder"));
+        copy(&made.join("folder"), folder.0.path());
         folder
     }
 

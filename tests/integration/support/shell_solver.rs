@@ -3,6 +3,7 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
+use std::process::Command;
 
 /// What a solver answers to what it is asked before a run, in the shell.
 const PROBED: &str = r#"if grep -q '^(assert (= x "a"))$' "$1"; then
@@ -11,6 +12,16 @@ const PROBED: &str = r#"if grep -q '^(assert (= x "a"))$' "$1"; then
   if grep -q get-model "$1"; then echo '((define-fun x () String "a"))'; fi
   exit
 fi"#;
+
+/// As `MULSTRINGFUZZ_CACHE`, this leaves the program no solver but those that a test gives it.
+pub(crate) const NO_CACHE: &str = "/dev/null/no-real-solvers";
+
+/// The program, without the real solvers that it would ask about each made-up answer.
+pub(crate) fn program_without_real_solvers() -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_mulstringfuzz"));
+    command.env("MULSTRINGFUZZ_CACHE", NO_CACHE);
+    command
+}
 
 pub(crate) fn write_executable(path: &Path, script: &str) {
     fs::write(path, script).expect("a file");

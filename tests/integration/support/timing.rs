@@ -58,5 +58,5 @@ pub(crate) fn limit_for(reference: &str, script: &str, least: Duration) -> Durat
 /// The same for a user's script, on which the reference has half of the limit. A triage samples the
 /// target for the whole limit many times, so a longer one makes a test much slower.
 pub(crate) fn users_limit_for(reference: &str, script: &str) -> Duration {
-    Duration::from_millis(400).max(2 * ample_for(&solver(reference), script))
+    Duration::from_millis(200).max(2 * ample_for(&solver(reference), script))
 }

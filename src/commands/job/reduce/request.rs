@@ -52,7 +52,7 @@ pub(crate) struct Request {
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub(crate) limit: Option<Duration>,
     /// CPU time within which the reference must answer [default: a tenth of the limit; if it needs
-    /// more for FILE, one and a half times that, and at most half the limit]
+    /// more for FILE, three times that, and at most half the limit]
     #[arg(long, value_name = "TIME", value_parser = parse_duration, help_heading = LIMITS)]
     pub(crate) reference_limit: Option<Duration>,
     /// CPU time within which the target must not answer the reduced script, in three of three runs.

@@ -9,7 +9,7 @@ use super::{Goal, Reduced, Workshop};
 use crate::commands::job::reference::ReferenceSearch;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
-use crate::defects::oracle::judge::thresholds::clearly_within;
+use crate::defects::oracle::judge::thresholds::{allow_for_noise, clearly_within};
 use crate::defects::oracle::judge::{Judge, Symptom};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::stuck_query;
@@ -213,7 +213,7 @@ impl Workshop<'_> {
     /// which may be large.
     fn quick_enough(&self, seconds: f64) -> Duration {
         let tenth = self.args.limit() / REFERENCE_SHARE;
-        let needed = Duration::from_secs_f64(seconds * 1.5);
+        let needed = allow_for_noise(seconds);
         if needed <= tenth {
             return tenth;
         }

@@ -40,6 +40,11 @@ pub(crate) fn still_slower_than(seconds: f64) -> Duration {
     whole_milliseconds(STAYS_SLOWER_FACTOR * (seconds + NOISE_SECONDS))
 }
 
+/// A limit that a solver keeps on a busy machine too, if it has just taken so many seconds.
+pub(crate) fn allow_for_noise(seconds: f64) -> Duration {
+    whole_milliseconds(SLOWER_FACTOR * seconds)
+}
+
 /// An answer differs from a timeout if it comes within this time. Later, noise may have decided.
 pub(crate) fn clearly_within(limit: Duration) -> Duration {
     limit / 2
@@ -86,8 +91,7 @@ impl Thresholds {
 
     /// Its limit on the smaller forms of a script for which it takes so many seconds.
     pub(crate) fn fit_reference_limit(self, seconds: f64) -> Duration {
-        let needed = whole_milliseconds(SLOWER_FACTOR * seconds);
-        needed.max(self.limit / REFERENCE_SHARE).min(self.reference_limit())
+        allow_for_noise(seconds).max(self.limit / REFERENCE_SHARE).min(self.reference_limit())
     }
 
     /// The limit of samples, of variants, and of the seeds of a first confirmation.

@@ -16,6 +16,7 @@ use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
 use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::judge::thresholds::allow_for_noise;
 use crate::defects::oracle::judge::{Judge, RunLog, Source, Symptom, Thresholds};
 use crate::defects::oracle::prover::{Prover, Question};
 use msf_smt::smtlib::script::Script;
@@ -302,7 +303,7 @@ impl Property for Slow<'_> {
             });
         }
         if self.shortest_look < SHORTEST_LOOK {
-            let fitted = Duration::from_secs_f64(2.0 * seconds) + self.shortest_look / 4;
+            let fitted = allow_for_noise(seconds) + self.shortest_look / 4;
             self.reference_look.get_or_init(|| fitted.min(self.settings.reference_limit));
         }
         match rigour {
