@@ -90,7 +90,7 @@ fn an_experiment_is_reported_with_every_plot_and_nothing_is_loaded() {
             picture.len()
         );
         let pdf = fs::read(written.plots.join(format!("{name}.pdf"))).expect("the PDF");
-        has(&String::from_utf8_lossy(&pdf), &["/MediaBox[0 0 252 ", "/FontFile2"]);
+        has(&String::from_utf8_lossy(&pdf), &["/MediaBox [0 0 252 ", "/FontFile2"]);
         let data = fs::read_to_string(written.plots.join(format!("{name}.csv"))).expect("the data");
         assert!(data.starts_with("arm,") && data.lines().count() > 2, "{name}: {data:.200}");
     }

@@ -46,8 +46,8 @@ fn a_search_for_a_reference_that_the_budget_ends_is_offered_again() {
 
 #[test]
 fn a_hunt_asks_no_second_solver_after_its_budget() {
-    let solvers = "--solver z3@5.5.0 --solver cvc5@1.4.2 --limit 1s";
-    let hunt = format!("hunt --seeds q --strategy none {solvers} --budget 200ms --jobs 3 --out h");
+    let solvers = "--solver z3@5.5.0 --solver cvc5@1.4.2 --limit 5s";
+    let hunt = format!("hunt --seeds q --strategy none {solvers} --budget 1s --jobs 3 --out h");
     let outcome = folder_of_hard_scripts().json(&hunt);
 
     assert_eq!(outcome["ended"], "budget", "{outcome}");

@@ -85,7 +85,7 @@ title = "Night"
 baseline = "search"
 compute = ["results"]
 settings = { instrumented = "none", generator = "seeds", seeds = "a.smt2", limit = "500ms" }
-scale.workstation = { repeats = 2, measure-limit = "50ms", triage = { budget = "5m", confirm-limit = "500ms" } }
+scale.workstation = { repeats = 2, measure-limit = "50ms", triage = { budget = "5m" } }
 arm = [{ name = "search", settings = { variant = "diverse", ladder = true, population = 2, evaluations = 1 } }]
 "#;
     folder.write("night.toml", night);

@@ -157,7 +157,7 @@ fi
 # What came with the seventh release.
 if [ -f help/mulstringfuzz_mark.txt ]; then
     use mark mark confirmed 1 --filed https://example.org/1 --decisions decisions.toml
-    use regress-marked regress confirmed --target z3str3 --decisions decisions.toml --json
+    use regress-marked regress confirmed/defects/001 --target z3str3 --decisions decisions.toml --json
 fi
 
 [ "${1:-}" = --stored ] || exit 0

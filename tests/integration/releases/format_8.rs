@@ -18,8 +18,8 @@ fn the_default_search_replays_and_resumes() {
 
 #[test]
 fn a_decision_still_excuses_its_defect() {
-    let said = left().printed("regress confirmed --target z3str3 --decisions decisions.toml");
-    has(&said, &["KNOWN", "example.org/1"]);
+    let regress = "regress confirmed/defects/001 --target z3str3 --decisions decisions.toml";
+    has(&left().printed(regress), &["KNOWN", "example.org/1"]);
 }
 
 #[test]

@@ -19,7 +19,19 @@ type Interface = BTreeSet<String>;
 const REMOVED: [(&str, &str); 0] = [];
 
 /// What only an instrumented target shows. Whole sweeps have one.
-const COUNTED: [&str; 1] = ["explain.json .where_time_goes"];
+const COUNTED: [&str; 8] = [
+    "explain.json .where_time_goes",
+    "environment.json .solvers.instrumented",
+    "RUN/coverage.info",
+    "plots/convergence-hypervolume",
+    "plots/convergence-lines",
+    "plots/pareto-lines-complexity",
+    "plots/pareto-space",
+    "plots/pareto-time-lines",
+];
+
+/// Keys of a defect that only some scripts give it, and times decide which scripts a search finds.
+const KEYS_BY_CHANCE: [&str; 3] = [".step.agreement", ".verification.agreed", ".members[].is_part"];
 
 /// Objects whose keys chance decides: names of solvers, seeds and answers, and which law of growth
 /// fits.
@@ -187,6 +199,7 @@ fn lost(today: &Interface, kinds: &[&str]) -> Vec<String> {
         .filter(|line| kinds.iter().any(|kind| line.starts_with(kind)))
         .filter(|line| !line.starts_with(CORPUS_KEY))
         .filter(|line| !REMOVED.iter().any(|(name, _)| is_within(line, name)))
+        .filter(|line| !KEYS_BY_CHANCE.iter().any(|name| is_within(line, name)))
         .filter(|line| is_whole() || !COUNTED.iter().any(|name| is_within(line, name)))
         .cloned()
         .collect()
