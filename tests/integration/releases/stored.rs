@@ -374,7 +374,16 @@ fn a_run_with_coverage_resumes_on_a_new_build_of_the_same_lines_and_on_no_other(
 fn a_hunt_goes_on_or_says_why_it_cannot() {
     get_solvers();
     for left in Left::by_every_release() {
-        let findings = left.contents("hunt/findings");
+        // A hunt that goes on counts how often it meets a finding again.
+        let read_findings = || {
+            let files = left.contents("hunt/findings").into_iter().map(|(name, bytes)| {
+                let text = String::from_utf8_lossy(&bytes);
+                let lines = text.lines().filter(|line| !line.contains("\"times\":"));
+                (name, lines.collect::<String>())
+            });
+            files.collect::<BTreeMap<_, _>>()
+        };
+        let findings = read_findings();
         if left.path("hunt/hunt.toml").is_file() {
             assert_eq!(left.printed_json("hunt --resume hunt -n 15")["instances"], 15);
         } else {
@@ -384,8 +393,8 @@ fn a_hunt_goes_on_or_says_why_it_cannot() {
                 "{refused:?}"
             );
         }
-        let after = left.contents("hunt/findings");
-        assert!(findings.iter().all(|(name, bytes)| after.get(name) == Some(bytes)));
+        let after = read_findings();
+        assert!(findings.iter().all(|(name, text)| after.get(name) == Some(text)));
     }
 }
 
