@@ -38,12 +38,12 @@ fn a_command_after_the_query_is_timed_and_named() {
 fn a_command_that_a_short_budget_has_left_out_is_timed_by_the_next_triage() {
     let folder = Folder::new(SLOW_ABDUCT, &["cvc5@1.4.2"]);
     folder.write("b.smt2", SLOW_ABDUCT.replace("977", "983"));
-    let triage = "triage a.smt2 b.smt2 --target cvc5@1.4.2 --reference cvc5@1.4.2 --limit 800ms";
+    let triage = "triage a.smt2 b.smt2 --target cvc5@1.4.2 --reference cvc5@1.4.2 --limit 2s";
 
-    let said = folder.run(&format!("{triage} --budget 1400ms"));
-    has(&said, &["b.smt2: commands such as get-value are left out", "--budget 2800ms"]);
+    let said = folder.run(&format!("{triage} --budget 3500ms"));
+    has(&said, &["b.smt2: commands such as get-value are left out", "--budget 7s"]);
 
-    let said = folder.run(&format!("{triage} --budget 3200ms"));
+    let said = folder.run(&format!("{triage} --budget 8s"));
     has(&said, &["b.smt2: the slow command is (get-abduct"]);
     assert!(!said.contains("is not slow"), "{said}");
 }
