@@ -15,7 +15,8 @@ cd_project() { cd "$(dirname "$0")/.."; }
 if [ $# -eq 0 ]; then
     cd_project
     MULSTRINGFUZZ_COMPARE_ALL=1
-    export MULSTRINGFUZZ_COMPARE_ALL
+    MULSTRINGFUZZ_COMPARE_SOLVERS=
+    export MULSTRINGFUZZ_COMPARE_ALL MULSTRINGFUZZ_COMPARE_SOLVERS
     exec cargo test --quiet --test integration a_real_run_counts -- --include-ignored --nocapture
 fi
 if [ $# -lt 2 ]; then

@@ -55,7 +55,7 @@ printf 'target = "z3str3"\nreference = "cvc4"\nbudget = "45s"\n' >"$settings"
 step "2 of 5: the default search, on Z3str3 against CVC4"
 "$program" setup z3str3 cvc4 >/dev/null
 log=$name.setup.log
-in_background "$log" nice -n 19 "$program" setup z3str3-gcov
+in_background "$log" nice -n 19 "$program" setup
 "$program" fuzz --config "$settings" --instrumented none --out "$name-first" "$@"
 page=$("$program" report "$name-first")
 echo "First report: $(realpath "$page")"

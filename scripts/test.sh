@@ -91,15 +91,17 @@ if [ "$tier" = quick ]; then
 fi
 
 cargo test --locked --no-run
+
+# What is installed decides what the program does: it uses an instrumented Z3 wherever it finds one. So each tier has a cache of its own.
 if [ "$tier" = whole ]; then
+    export MULSTRINGFUZZ_CACHE=$cache/long-tests
     set_up z3@5.4.1 boolector-gcov z3str3-gcov z3str3-libgcov
     # Stored runs of the releases go on only with the lines that they have counted.
-    MULSTRINGFUZZ_CACHE=$cache/separate MULSTRINGFUZZ_UNITY=0 set_up z3str3-gcov
+    MULSTRINGFUZZ_CACHE=$cache/long-tests/separate MULSTRINGFUZZ_UNITY=0 set_up z3str3-gcov
     MULSTRINGFUZZ_WHOLE_SWEEPS=1 run_tests default --run-ignored all "$@"
     exit
 fi
 
-# The program uses the instrumented Z3 wherever it finds one. In a cache of their own, the tests do the same after a quick start as before.
 export MULSTRINGFUZZ_CACHE=$cache/tests
 set_up z3@5.4.1 boolector-gcov
 if [ $# = 0 ]; then

@@ -153,7 +153,7 @@ def build(mutants, verdicts):
     library.write_text(library.read_text() + "extern crate self as msf_support;" + SWITCH)
     originals = {it.file: (COPY / it.file).read_text() for it in mutants}
     packages = ["mulstringfuzz", *(f"msf-{name}" for name in CRATES)]
-    profile = [f"--config=profile.dev.package.{package}.opt-level=0" for package in packages]
+    profile = [f"--config=profile.test.package.{package}.opt-level=0" for package in packages]
     while True:
         mutants = [it for it in mutants if verdicts.get(it.key) != "unviable"]
         print(f"building with {len(mutants)} mutants", flush=True)
@@ -178,7 +178,7 @@ def run_test(programs, test, cpu_seconds, **variables):
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as scratch:
         # A cache of its own, with the solvers: a mutant must not leave a wrong coverage map behind.
         cache = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "mulstringfuzz"
-        Path(scratch, "packages").symlink_to(Path(os.environ.get("MULSTRINGFUZZ_CACHE", cache)) / "packages")
+        Path(scratch, "packages").symlink_to(Path(os.environ.get("MULSTRINGFUZZ_CACHE", cache)) / "tests/packages")
         variables.update(TMPDIR=scratch, MULSTRINGFUZZ_CACHE=scratch, RUST_MIN_STACK=str(32 << 20), RUST_BACKTRACE="0")
         variables.update(INSTA_UPDATE="no", INSTA_WORKSPACE_ROOT=str(COPY))
         variables.update(PROPTEST_CASES="48", PROPTEST_RNG_SEED="1", PROPTEST_MAX_SHRINK_ITERS="0")
