@@ -360,7 +360,14 @@ fn a_line_of_fifty_megabytes_is_read() {
     for input in &inputs {
         assert_read(input, "check", &program(&ground.path(), &["check", &file(input)]));
     }
-    // STORM repeats what it takes from a seed hundreds of times.
+}
+
+/// STORM repeats what it takes from a seed hundreds of times.
+#[test]
+fn storm_takes_no_subformula_of_a_megabyte() {
+    let script = asserted(&format!("(= x \"{}\")", "x".repeat(1_000_000)));
+    let ground = Ground::with(&[input("literal", script, Well)]);
+
     let storm =
         program(&ground.path(), &["mutate", "storm", "--jobs", "1", "scripts/literal.smt2"]);
     assert!(stderr(&storm).contains("no subformula is short enough"), "{}", stderr(&storm));

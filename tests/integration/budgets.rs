@@ -38,9 +38,9 @@ fn many_jobs_pass_the_budget_by_one_run_at_most() {
 
 #[test]
 fn a_search_for_a_reference_that_the_budget_ends_is_offered_again() {
-    let said = folder_of_hard_scripts().run("triage q --target z3@5.5.0 --limit 2s --budget 1s");
+    let said = folder_of_hard_scripts().run("triage q --target z3@5.5.0 --limit 1s --budget 500ms");
 
-    has(&said, &["--budget ended the search for one", "--budget 2s"]);
+    has(&said, &["--budget ended the search for one", "--budget 1s"]);
     assert!(!said.contains("--reference z3@5.5.0"), "{said}");
 }
 

@@ -85,14 +85,15 @@ title = "Night"
 baseline = "search"
 compute = ["results"]
 settings = { instrumented = "none", generator = "seeds", seeds = "a.smt2", limit = "500ms" }
-scale.workstation = { repeats = 2, measure-limit = "50ms", triage = { budget = "5m" } }
+scale.workstation = { repeats = 2, measure-limit = "50ms", triage = { budget = "5m", confirm-limit = "500ms" } }
 arm = [{ name = "search", settings = { variant = "diverse", ladder = true, population = 2, evaluations = 1 } }]
 "#;
     folder.write("night.toml", night);
     folder.run("experiment run night.toml --out out");
 
     // The runs have confirmed the defect, so the list needs no solver time.
-    let list = folder.json("triage out --out defects --budget 1ms --no-explain");
+    let list =
+        folder.json("triage out --out defects --confirm-limit 500ms --budget 1ms --no-explain");
     assert_eq!(list["instances"], 2, "{list}");
     assert_eq!(list["solver_seconds"].as_f64().map(f64::round), Some(0.0), "{list}");
     has(&folder.read("defects/triage.md"), &["1 distinct defect", "1 confirmed"]);

@@ -37,11 +37,11 @@ fn solvers_of_then_stand_beside_those_that_can_be_had() {
     let small =
         "formulas = { max-width = 8, max-constants = 1, max-assertions = 4, compact = true }";
     let text = text.replacen("formulas = { max-width = 10, division = \"guarded\" }", small, 1);
-    let text = text.replacen("instances = 40", "instances = 80", 1).replacen(
-        "compute =",
-        "seed = 11\ncompute =",
-        1,
-    );
+    // It is the 47th, and its size does not matter here.
+    let text = text
+        .replacen("instances = 40", "instances = 47", 1)
+        .replacen("minimise = \"reduction\"", "minimise = \"none\"", 1)
+        .replacen("compute =", "seed = 11\ncompute =", 1);
     let folder = tempfile::tempdir().expect("a folder");
     fs::write(folder.path().join("small.toml"), text).expect("a specification");
     experiment(
@@ -58,7 +58,7 @@ fn solvers_of_then_stand_beside_those_that_can_be_had() {
     let of = |solver: &str, arm: &str| {
         let mut lines = answers
             .lines()
-            .filter(|line| line.starts_with(solver) && line.contains(&format!(",{arm},ours,80,")));
+            .filter(|line| line.starts_with(solver) && line.contains(&format!(",{arm},ours,47,")));
         wrong(lines.next().unwrap_or_else(|| panic!("{solver} on {arm}: {answers}")))
     };
     assert_eq!(of("z3@4.8.7", "guarded-division"), "1");

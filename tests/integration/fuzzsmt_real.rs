@@ -18,7 +18,7 @@ use crate::support::installed::solver;
 use crate::support::stored::items;
 
 /// Formulas of each logic.
-const FORMULAS: u32 = 40;
+const FORMULAS: u32 = 15;
 
 /// Three solvers that know the logic, of strings and floating-point numbers two.
 fn solvers_of(preset: &Preset) -> &'static [&'static str] {

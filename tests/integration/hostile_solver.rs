@@ -385,6 +385,8 @@ fn all_of_this_holds_without_control_groups() {
     if Following::here() == Following::Cgroup {
         let mut again = std::process::Command::new(std::env::current_exe().expect("our own path"));
         again.args([&test_name(module_path!(), ""), "--test-threads=1"]);
+        // Its modes are those of `each_limit_holds`, and its wrapper has a test of its own.
+        again.args(["--skip", "a_matrix_of_a_hostile_solver"]);
         let ended = again.env(NO_CGROUPS, "1").output().expect("we start");
         assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stdout));
     }
@@ -487,7 +489,7 @@ fn runs_beside_each_other_end_their_own_processes_only() {
         for _ in 0..4 {
             scope.spawn(|| {
                 let stopped = || {
-                    run(hostile.command("leaves-busy"), &cpu(0.3), &Interrupt::new())
+                    run(hostile.command("leaves-busy"), &cpu(0.1), &Interrupt::new())
                         .expect("it starts")
                 };
                 // While others begin and end.
@@ -600,7 +602,7 @@ fn a_matrix_of_a_hostile_solver_has_the_right_verdicts_and_leaves_nothing() {
     fs::write(folder.path().join("own.toml"), solver_that(folder.path(), "mine", &does))
         .expect("a file");
     // Starting more processes than a run may have takes many seconds on a loaded machine.
-    for (limit, modes) in [("500ms", &endless[..]), ("100s", &others)] {
+    for (limit, modes) in [("200ms", &endless[..]), ("100s", &others)] {
         fs::create_dir(folder.path().join(limit)).expect("a folder");
         for (mode, _) in modes {
             let text =

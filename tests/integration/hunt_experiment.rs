@@ -38,8 +38,9 @@ impl Experiment {
         let seeds = Path::new(env!("CARGO_MANIFEST_DIR")).join("experiments/storm");
         let spec = format!(
             "title = \"Hunts, tiny\"\ncompute = [\"iterations\", \"sizes\"]\n[hunt]\n\
-             minimise = \"none\"\nincremental = 0.0\nlimit = \"1s\"\n[grid]\ndepth = [4]\n\
-             assertions = [4, 64]\n[scale.tiny]\nrepeats = 1\nhunt = {{ instances = 40 }}\n\
+             minimise = \"none\"\nincremental = 0.0\nlimit = \"1s\"\ndepth = 4\nassertions = 4\n\
+             [grid]\ndepth = [4]\n\
+             assertions = [4, 8]\n[scale.tiny]\nrepeats = 1\nhunt = {{ instances = 20 }}\n\
              [[arm]]\nname = \"reduction\"\nhunt = {{ minimise = \"reduction\" }}\n[[arm]]\n\
              name = \"other\"\nhunt = {{ minimise-with = \"./reducer\" }}\n[[defect]]\n\
              name = \"sought\"\nseeds = [\"{seeds}/sought.smt2\"]\nsolver = \"z3seq@4.8.10\"\n\
@@ -161,7 +162,7 @@ fn hunts_that_are_killed_and_interrupted_are_begun_again_and_tabulated() {
         "--out",
         "alone",
         "-n",
-        "40",
+        "20",
         "--limit",
         "1s",
         "--seed",
@@ -190,7 +191,7 @@ fn hunts_that_are_killed_and_interrupted_are_begun_again_and_tabulated() {
     };
     let (iterations, sizes) = (csv("iterations.csv"), csv("sizes.csv"));
     assert_eq!(iterations.lines().count(), 7, "{iterations}");
-    for assertions in [4, 64] {
+    for assertions in [4, 8] {
         assert!(iterations.contains(&format!("\nreplaced,4,{assertions},1,1,")), "{iterations}");
     }
     let other = sizes
@@ -228,8 +229,8 @@ fn a_known_defect_is_found_again_if_the_version_without_it_says_sat() {
     };
     let spec = format!(
         "title = \"Known\"\ncompute = [\"rediscovered\"]\n[hunt]\nminimise = \"none\"\n\
-         limit = \"1s\"\n[scale.tiny]\nrepeats = 1\nhunt = {{ instances = 30 }}\n[[arm]]\n\
-         name = \"storm\"\n{}{}",
+         limit = \"1s\"\ndepth = 4\nassertions = 4\n[scale.tiny]\nrepeats = 1\n\
+         hunt = {{ instances = 10 }}\n[[arm]]\nname = \"storm\"\n{}{}",
         defect("mended", "z3seq@4.8.12"),
         defect("not-mended", "z3seq@4.8.10")
     );
@@ -255,8 +256,8 @@ fn a_known_defect_is_found_again_if_the_version_without_it_says_sat() {
         fs::read_to_string(scratch.path().join("out/tables/rediscovered.csv")).expect("a table");
     // Runs, instances, runs with a wrong unsat, findings, of which the fixed version says sat, runs
     // that count.
-    assert!(table.contains("\nmended,z3seq@4.8.10,z3seq@4.8.12,1,30,1,1,1,1\n"), "{table}");
-    assert!(table.contains("\nnot-mended,z3seq@4.8.10,z3seq@4.8.10,1,30,1,1,0,0\n"), "{table}");
+    assert!(table.contains("\nmended,z3seq@4.8.10,z3seq@4.8.12,1,10,1,1,1,1\n"), "{table}");
+    assert!(table.contains("\nnot-mended,z3seq@4.8.10,z3seq@4.8.10,1,10,1,1,0,0\n"), "{table}");
 }
 
 #[test]

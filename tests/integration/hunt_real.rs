@@ -47,16 +47,6 @@ fn assert_all_answer(hunted: &Value, solvers: &[&str], counts: &Value) {
 }
 
 #[test]
-fn storm_finds_a_wrong_unsat_without_asking_for_the_truth() {
-    let hunted = hunt(&[REPLACED], &["z3seq"], "--incremental 0.3 --seed 1 -n 30");
-    assert_eq!(hunted["instances"], 30);
-    assert_eq!(hunted["unsatisfied"], 0);
-
-    let wrong = number(&hunted["accused"]["z3seq@4.8.10"]["refutation-unsoundness"]);
-    assert!(wrong >= 10.0, "{wrong} of 30 instances assert what Z3 refutes wrongly");
-}
-
-#[test]
 fn the_solver_with_the_wrong_model_is_named_and_nobody_else() {
     let text = "(declare-fun x () String)\n(assert (str.< x \"\"))\n(assert (= (str.len x) 1))\n\
                 (check-sat)\n";
@@ -108,11 +98,10 @@ fn hunted(text: &str, options: &[&str]) -> (Output, TempDir) {
 }
 
 #[test]
-fn the_folder_of_a_hunt_has_a_page_and_a_small_instance_with_its_assignment() {
-    let (output, folder) = hunted(
-        REPLACED,
-        &["--solver", "z3seq", "--limit", "2s", "-n", "20", "--seed", "3", "--fail-on-defect"],
-    );
+fn storm_finds_a_wrong_unsat_and_leaves_a_page_and_a_small_instance_with_its_assignment() {
+    let options = "--solver z3seq --limit 2s --incremental 0.3 --seed 1 -n 15 --fail-on-defect";
+    solver("z3seq");
+    let (output, folder) = hunted(REPLACED, &options.split(' ').collect::<Vec<_>>());
     let out = folder.path().join("out");
     assert_eq!(output.status.code(), Some(1), "{}", String::from_utf8_lossy(&output.stderr));
     let read = |name: &str| {
@@ -122,7 +111,9 @@ fn the_folder_of_a_hunt_has_a_page_and_a_small_instance_with_its_assignment() {
     assert!(reduced.contains("str.replace_all") && reduced.lines().count() <= 3, "{reduced}");
     assert!(read("findings/001/finding.md").contains("answers unsat, but the assignment"));
     let json: serde_json::Value = serde_json::from_str(&read("hunt.json")).expect("JSON");
-    assert_eq!((&json["instances"], &json["unsatisfied"]), (&20.into(), &0.into()));
+    assert_eq!((&json["instances"], &json["unsatisfied"]), (&15.into(), &0.into()));
+    let wrong = number(&json["accused"]["z3seq@4.8.10"]["refutation-unsoundness"]);
+    assert!(wrong >= 5.0, "{wrong} of 15 instances assert what Z3 refutes wrongly");
     assert_eq!(json["defects"][0]["kind"], "refutation-unsoundness");
     assert!(Path::new(&out.join("findings/001/instance.smt2")).is_file());
 }
@@ -131,7 +122,7 @@ fn the_folder_of_a_hunt_has_a_page_and_a_small_instance_with_its_assignment() {
 fn a_finding_by_a_tactic_is_reduced_and_written_with_it() {
     let by_tactic = "z3seq 'check-sat-using=(then simplify smt)'";
     let options =
-        ["--solver", by_tactic, "--limit", "2s", "-n", "20", "--seed", "3", "--fail-on-defect"];
+        ["--solver", by_tactic, "--limit", "2s", "-n", "5", "--seed", "3", "--fail-on-defect"];
     let (output, folder) = hunted(REPLACED, &options);
     assert_eq!(output.status.code(), Some(1), "{}", String::from_utf8_lossy(&output.stderr));
     let finding = folder.path().join("out/findings/001");

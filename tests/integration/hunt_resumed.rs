@@ -132,10 +132,15 @@ fn a_hunt_that_is_killed_at_any_moment_comes_to_what_one_does_that_is_not() {
 
 #[test]
 fn an_interrupted_hunt_keeps_what_it_found_and_finds_the_same_when_it_goes_on() {
-    let folder = place(15, FRAGILE);
+    // Once the hunt has a finding, only the signal lets it get further.
+    let stalls = r#"[ -e "${0%/*}/closed" ] && grep -qs '"kind"' "${0%/*}/stopped/hunt.json" &&
+        exec sleep 3600"#;
+    let folder = place(3, &format!("{stalls}\n{FRAGILE}"));
     let folder = folder.path();
-    output(begin(folder, "whole", &[]));
-    let mut process = begin(folder, "stopped", &[]);
+    output(begin(folder, "whole", &["--limit", "1h"]));
+
+    fs::write(folder.join("closed"), "").expect("a file");
+    let mut process = begin(folder, "stopped", &["--limit", "1h"]);
     let process =
         process.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
     // While the first finding is made small.
@@ -153,6 +158,8 @@ fn an_interrupted_hunt_keeps_what_it_found_and_finds_the_same_when_it_goes_on() 
     );
     let hunt = json(folder, "stopped").expect("a summary");
     assert_eq!((&hunt["complete"], &hunt["ended"]), (&false.into(), &"interrupted".into()));
+
+    fs::remove_file(folder.join("closed")).expect("it is ours");
     // From another folder, by another name.
     let elsewhere = tempfile::tempdir().expect("a folder");
     let there = folder.join("stopped").display().to_string();

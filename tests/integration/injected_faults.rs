@@ -776,7 +776,8 @@ fn a_resumed_run_says_that_its_solver_was_built_again() {
 
 #[test]
 fn a_budget_is_of_time_that_passes_whatever_the_calendar_says() {
-    let folder = place("");
+    // A solver that sleeps lets the time pass without work.
+    let folder = place("sleep 0.1");
     let folder = folder.path();
     let ten_years = 10 * 365 * 24 * 3600;
     let mut command = program(

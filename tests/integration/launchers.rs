@@ -243,13 +243,13 @@ fn a_run_ends_at_its_limits_and_when_it_is_interrupted() {
             (answer, run.stopped)
         };
         let nobody = Interrupt::new();
-        assert_eq!(end(Limits::cpu(0.2), &nobody), (Answer::Timeout, Some(Stopped::Cpu)), "{name}");
+        assert_eq!(end(Limits::cpu(0.1), &nobody), (Answer::Timeout, Some(Stopped::Cpu)), "{name}");
         assert_eq!(
-            end(Limits { wall_seconds: 0.2, ..ample }, &nobody),
+            end(Limits { wall_seconds: 0.1, ..ample }, &nobody),
             (Answer::Timeout, Some(Stopped::Wall)),
             "{name}"
         );
-        let soon = Instant::now() + Duration::from_millis(200);
+        let soon = Instant::now() + Duration::from_millis(100);
         let interrupted = nobody.until(Some(soon), |halt| end(ample, halt));
         assert_eq!(interrupted, (Answer::Interrupted, Some(Stopped::Interrupted)), "{name}");
     }
@@ -261,7 +261,7 @@ fn a_run_out_of_memory_is_told_from_a_crash() {
                   (declare-fun y () (_ BitVec 8000))\n\
                   (assert (= (bvmul x y) (bvnot (bvudiv x y))))\n\
                   (assert (bvult (bvmul x x) (bvmul y y)))\n(check-sat)\n";
-    let limits = Limits { memory_bytes: 250_000_000, ..Limits::cpu(CPU_SECONDS) };
+    let limits = Limits { memory_bytes: 120_000_000, ..Limits::cpu(CPU_SECONDS) };
     for name in LAUNCHED {
         let (answer, run) =
             solver(name).solve(script, &limits, &Interrupt::new()).expect("the solver runs");

@@ -9,7 +9,7 @@
 #   --stored        also default/, work/, general/, niches/, caused/, templates/, grown/ and suspected/: results whose contents chance decides
 set -euo pipefail
 
-mkdir help printed seeds wrong
+mkdir help printed seeds twins wrong
 
 # help WORD…: the help of a subcommand and of all below it.
 help() {
@@ -37,6 +37,9 @@ cat >seeds/slow.smt2 <<'END'
 (assert (str.contains t (str.++ "a" s)))
 (check-sat)
 END
+# Two seeds have one cause, so one defect is confirmed, and it gets a further witness.
+cp seeds/slow.smt2 twins/a.smt2
+sed 's/"a"/"bc"/' seeds/slow.smt2 >twins/b.smt2
 cat >quick.smt2 <<'END'
 (set-logic QF_S)
 (declare-fun s () String)
@@ -90,9 +93,9 @@ use setup setup z3str3 cvc4 cvc4@1.8 z3seq cvc5@1.0.3 --json
 use solvers solvers z3str3 --json
 use fuzz-paper fuzz "${counted[@]}" --variant default --seeds seeds --pop 4 --generations 2 "${limits[@]}" --observe-limit 100ms \
     --trace-max-lines 200 --no-confirm --no-triage --no-hunt --out paper --json
-plain=(--instrumented none --seeds seeds "${limits[@]}" --observe-limit 100ms --trace-max-lines 200)
-use fuzz-confirmed fuzz "${plain[@]}" --pop 1 --generations 1 --no-triage --no-hunt --out confirmed --fail-on-defect --json
-[ "${1:-}" != --stored ] || mulstringfuzz fuzz "${plain[@]}" --pop 10 --solver-budget 8s --out default >/dev/null
+plain=(--instrumented none "${limits[@]}" --observe-limit 100ms --trace-max-lines 200)
+use fuzz-confirmed fuzz "${plain[@]}" --seeds twins --pop 2 --evaluations 2 --no-triage --no-hunt --out confirmed --fail-on-defect --json
+[ "${1:-}" != --stored ] || mulstringfuzz fuzz "${plain[@]}" --seeds seeds --pop 10 --solver-budget 8s --out default >/dev/null
 use fuzz-replay fuzz --replay paper --out replayed --json
 rm -r replayed
 use hunt hunt --seeds wrong --strategy storm --depth 2 --assertions 2 -n 10 --solver cvc4@1.8 --solver z3seq --out hunt \
@@ -124,18 +127,13 @@ mulstringfuzz setup z3@5.4.2 cvc5@1.4.2 >/dev/null
 screened=(--target z3@5.4.2 --reference cvc5@1.4.2 --reference small-models --jobs 1)
 use fuzz-screened fuzz "${screened[@]}" --pop 1 --generations 0 --no-confirm --no-triage --no-hunt --out screened --json
 [ "${1:-}" != --stored ] || mulstringfuzz fuzz "${screened[@]}" --pop 10 --solver-budget 20s --no-hunt --out work >/dev/null
-# Two seeds have one cause, so its defect gets a further witness.
-mkdir twins
-cp seeds/slow.smt2 twins/a.smt2
-sed 's/"a"/"bc"/' seeds/slow.smt2 >twins/b.smt2
-mulstringfuzz fuzz --instrumented none --seeds twins "${limits[@]}" --observe-limit 100ms --trace-max-lines 200 \
-    --variant diverse --pop 2 --generations 0 --no-triage --no-hunt --out witnessed >/dev/null
+cp -r confirmed witnessed
 # A search may give the second seed only a probable cause; a triage examines it.
 mulstringfuzz triage witnessed --jobs 1 --no-explain --out witnessed/triage >/dev/null
-rm -r twins
 use regress-fails regress confirmed --target z3str3 --json
 use regress-passes regress confirmed --target z3seq --limit 10s
-use export export confirmed --format z3 --out exported
+# A slow script would cost ten seconds, for which the export tries its test.
+use export export hunt --format z3 --out exported
 
 # What came with the fourth release.
 grep -q -e --perturb help/mulstringfuzz_matrix.txt || exit 0

@@ -39,7 +39,7 @@ fn the_default_search_replays_and_goes_on_as_it_began() {
 fn a_killed_run_of_the_default_search_resumes() {
     let left = left();
     left.kill("work");
-    left.assert_resumes("work");
+    left.assert_resumes_and_replays("work");
 }
 
 #[test]

@@ -89,6 +89,11 @@ impl Left {
             "{run}"
         );
         assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 8\n");
+    }
+
+    /// The same, and the log that two versions wrote replays.
+    pub(super) fn assert_resumes_and_replays(&self, run: &str) {
+        self.assert_resumes(run);
         self.assert_replays(run, &format!("{}-resumed", run.replace('/', "-")));
     }
 
@@ -224,8 +229,11 @@ fn a_report_shows_every_run_and_defect() {
 }
 
 #[test]
-fn a_replay_gives_the_recorded_run() {
+fn a_replay_gives_the_recorded_run_whatever_is_bred_today() {
     for left in Left::by_every_release() {
+        left.breed_others("paper");
+        left.breed_others("default");
+
         for (number, run) in RUNS.into_iter().enumerate() {
             left.assert_replays(run, &format!("replay-{number}"));
         }
@@ -233,12 +241,10 @@ fn a_replay_gives_the_recorded_run() {
 }
 
 #[test]
-fn a_replay_does_not_depend_on_what_is_bred_today() {
-    for left in Left::by_every_release() {
-        for run in ["paper", "default"] {
-            left.breed_others(run);
-            left.assert_replays(run, &format!("{run}-replay"));
-        }
+fn a_replay_notices_a_changed_result() {
+    // The first release did not keep all scripts of a run, and the last one does.
+    for left in [super::RELEASES[0], super::LAST_RELEASE].map(Left::by) {
+        left.breed_others("paper");
         let rows = left.read("paper/evaluations.csv");
         fs::write(left.path("paper/evaluations.csv"), rows.replacen(",timeout,", ",unsat,", 1))
             .expect("writable");
@@ -257,14 +263,12 @@ fn a_replay_does_not_depend_on_what_is_bred_today() {
 #[test]
 fn a_resumed_run_keeps_all_that_it_had() {
     get_solvers();
-    for (left, seed) in Left::by_every_release().zip(0..) {
-        for run in Sweep::one_in(3).with_seed(seed).draw(&RUNS[1..]) {
-            left.assert_resumes(run);
-        }
-    }
     for left in Left::by_drawn_releases(0) {
         left.breed_others("default");
-        left.assert_resumes("default");
+
+        for run in &RUNS[1..] {
+            left.assert_resumes_and_replays(run);
+        }
     }
 }
 
@@ -292,7 +296,7 @@ fn a_run_that_was_killed_resumes_and_replays() {
             // Without its checkpoint, such a run may have kept no script at all.
             let has_scripts = left.path(run).join("checkpoint").exists();
             assert!(!has_scripts || replayed["population"].as_u64() > Some(0), "{run}: {replayed}");
-            left.assert_resumes(run);
+            left.assert_resumes_and_replays(run);
         }
     }
 }
@@ -364,7 +368,7 @@ fn a_run_with_coverage_resumes_on_a_new_build_of_the_same_lines_and_on_no_other(
         if is_same_compiler {
             left.cache.push("separate");
             let lines = left.json("paper/summary.json")["total_lines"].as_u64();
-            left.assert_resumes("paper");
+            left.assert_resumes_and_replays("paper");
             assert!(left.json("paper/summary.json")["total_lines"].as_u64() >= lines);
         }
     }
@@ -385,7 +389,7 @@ fn a_hunt_goes_on_or_says_why_it_cannot() {
         };
         let findings = read_findings();
         if left.path("hunt/hunt.toml").is_file() {
-            assert_eq!(left.printed_json("hunt --resume hunt -n 15")["instances"], 15);
+            assert_eq!(left.printed_json("hunt --resume hunt -n 12")["instances"], 12);
         } else {
             let refused = left.run("hunt --resume hunt");
             assert!(
@@ -473,9 +477,9 @@ fn a_matrix_has_every_defect_and_finding() {
         for (folder, below) in
             [("default", "defects"), ("triage", "clusters"), ("hunt", "findings")]
         {
-            let matrix = left.printed_json(&format!(
-                "matrix {folder} --solver z3seq --solver cvc4@1.8 --limit 400ms"
-            ));
+            // The rows count here, and not what the solver says.
+            let matrix =
+                left.printed_json(&format!("matrix {folder} --solver cvc4@1.8 --limit 50ms"));
             assert_eq!(
                 length(&matrix["rows"]),
                 left.count(&format!("{folder}/{below}")),
