@@ -40,6 +40,8 @@ END
 # Two seeds have one cause, so one defect is confirmed, and it gets a further witness.
 cp seeds/slow.smt2 twins/a.smt2
 sed 's/"a"/"bc"/' seeds/slow.smt2 >twins/b.smt2
+# Z3str3 calls this satisfiable, so their run has a suspect without the help of chance.
+echo '(set-logic QF_S)(declare-fun t () String)(assert (str.< t t))(check-sat)' >twins/wrong.smt2
 cat >quick.smt2 <<'END'
 (set-logic QF_S)
 (declare-fun s () String)
@@ -94,7 +96,7 @@ use solvers solvers z3str3 --json
 use fuzz-paper fuzz "${counted[@]}" --variant default --seeds seeds --pop 4 --generations 2 "${limits[@]}" --observe-limit 100ms \
     --trace-max-lines 200 --no-confirm --no-triage --no-hunt --out paper --json
 plain=(--instrumented none "${limits[@]}" --observe-limit 100ms --trace-max-lines 200)
-use fuzz-confirmed fuzz "${plain[@]}" --seeds twins --pop 2 --evaluations 2 --no-triage --no-hunt --out confirmed --fail-on-defect --json
+use fuzz-confirmed fuzz "${plain[@]}" --seeds twins --pop 3 --evaluations 3 --no-triage --no-hunt --out confirmed --fail-on-defect --json
 [ "${1:-}" != --stored ] || mulstringfuzz fuzz "${plain[@]}" --seeds seeds --pop 10 --solver-budget 8s --out default >/dev/null
 use fuzz-replay fuzz --replay paper --out replayed --json
 rm -r replayed
