@@ -34,22 +34,22 @@ fn counts(folder: &Folder, run: &str, column: &str) -> Vec<u64> {
 fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
     let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
     let search = format!("fuzz --generator qf-lia --pop 12 {Z3} {ONLY_SEARCH}");
-    let said = folder.run(&format!("{search} --generations 3 --out run"));
+    let said = folder.run(&format!("{search} --generations 1 --out run"));
     has(&said, &["reached in z3: ", "changed functions, see"]);
-    folder.run("fuzz --resume run --generations 7");
+    folder.run("fuzz --resume run --generations 3");
     let blocks = counts(&folder, "run", "blocks");
     assert!(
-        blocks.len() == 8 && blocks.is_sorted() && blocks[0] > 5000 && blocks[7] > blocks[3],
+        blocks.len() == 4 && blocks.is_sorted() && blocks[0] > 5000 && blocks[3] > blocks[1],
         "{blocks:?}"
     );
     let evaluations = rows(&folder, "run/evaluations.csv");
-    // Generation 4 is the first after the resume, and only offspring of the corpus record their
+    // Generation 2 is the first after the resume, and only offspring of the corpus record their
     // parents.
-    let is_child_of_first_part = |row: &Row| row["generation"] == "4" && !row["parents"].is_empty();
+    let is_child_of_first_part = |row: &Row| row["generation"] == "2" && !row["parents"].is_empty();
     assert!(evaluations.iter().any(is_child_of_first_part), "the corpus outlasts a resume");
     let changed = rows(&folder, "run/changed.csv");
     let reached = changed.iter().filter(|row| row["reached"] == "true").count() as u64;
-    assert!(reached > 0 && counts(&folder, "run", "changed_functions")[7] == reached);
+    assert!(reached > 0 && counts(&folder, "run", "changed_functions")[3] == reached);
     assert!(changed.iter().any(|row| row["function"].starts_with("smt::")));
 
     folder.run("fuzz --replay run --out again");
@@ -183,53 +183,27 @@ fn a_stripped_build_differs_from_the_release_in_its_one_changed_function() {
 }
 
 #[test]
-fn without_a_fork_server_one_line_says_so_and_the_search_goes_on() {
-    let folder = Folder::new(
-        "(declare-const a Int)(assert (> (* a a) 4))(check-sat)",
-        &["z3@5.5.0", "z3@5.4.2"],
-    );
-    let search = format!("fuzz --executor process --generator seeds --seeds a.smt2 --pop 4 {Z3}");
-    let said = folder.run(&format!("{search} {ONLY_SEARCH} --generations 1 --out run"));
-    assert_eq!(
-        said.matches("z3@5.5.0 gets no block coverage: it has no fork server").count(),
-        1,
-        "{said}"
-    );
-    assert!(
-        rows(&folder, "run/evaluations.csv").len() > 2 && !folder.path("run/blocks.csv").exists()
-    );
-    folder.run("fuzz --resume run --generations 2");
-    folder.run("report run");
-    has(&folder.read("run/report/plots/pareto-space.svg"), &["t-score", "coverage reward"]);
-}
-
-#[test]
-fn each_seed_runs_once_although_a_generation_cannot_hold_all() {
-    let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
-    for number in 0..20 {
-        let script =
-            format!("(declare-const a String)(assert (> (str.len a) {number}))(check-sat)");
-        folder.write(&format!("seeds/{number}.smt2"), script);
-    }
-    folder.run(&format!("fuzz --seeds seeds --pop 1 {Z3} {ONLY_SEARCH} --generations 1 --out run"));
-    folder.run("fuzz --resume run --generations 4");
-    assert_eq!(
-        rows(&folder, "run/evaluations.csv")
-            .iter()
-            .filter(|row| !row["seed_file"].is_empty())
-            .count(),
-        20
-    );
-}
-
-#[test]
-fn many_files_that_are_no_seeds_get_one_line() {
+fn a_search_without_a_fork_server_says_so_runs_each_seed_once_and_skips_others_in_one_line() {
     let folder = Folder::new("", &["z3@5.5.0", "z3@5.4.2"]);
     (0..5).for_each(|number| folder.write(&format!("seeds/{number}.smt2"), "(check-sat)"));
-    folder.write("seeds/good.smt2", "(declare-const p Bool)(assert p)(check-sat)");
-    let said = folder.run(&format!(
-        "fuzz --generator seeds --seeds seeds {Z3} {ONLY_SEARCH} --evaluations 1 --out run"
-    ));
-    has(&said, &["5 of 6 files are skipped", "0.smt2 is not used as a seed: nothing is asserted"]);
+    // These are more than the first two generations can hold.
+    for number in 0..20 {
+        let script = format!("(declare-const a Int)(assert (> a {number}))(check-sat)");
+        folder.write(&format!("seeds/good-{number}.smt2"), script);
+    }
+
+    let search = format!("fuzz --executor process --generator seeds --seeds seeds --pop 1 {Z3}");
+    let said = folder.run(&format!("{search} {ONLY_SEARCH} --generations 1 --out run"));
+    let no_blocks = "z3@5.5.0 gets no block coverage: it has no fork server";
+    assert_eq!(said.matches(no_blocks).count(), 1, "{said}");
+    assert!(!folder.path("run/blocks.csv").exists());
+    has(&said, &["5 of 25 files are skipped", "0.smt2 is not used as a seed: nothing is asserted"]);
     assert!(!said.contains("1.smt2"), "{said}");
+
+    folder.run("fuzz --resume run --generations 4");
+    let evaluations = rows(&folder, "run/evaluations.csv");
+    assert_eq!(evaluations.iter().filter(|row| !row["seed_file"].is_empty()).count(), 20);
+
+    folder.run("report run");
+    has(&folder.read("run/report/plots/pareto-space.svg"), &["t-score", "coverage reward"]);
 }

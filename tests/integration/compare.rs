@@ -15,6 +15,7 @@ const UNSATISFIABLE: &str = "(assert false)(check-sat)(get-model)";
 const HOSTILE_NAME: &str = "=1+1 <img src=x>";
 
 const UPGRADE: &str = "--target z3@5.5.0 --reference z3@5.4.2";
+const ONLY_SEARCH: &str = "--evaluations 1 --no-triage --no-hunt --no-confirm --out run";
 
 /// A folder with these scripts below `q`, and the option for a limit in which 5.4.2 answers all.
 fn folder_with(scripts: &[(&str, &str)]) -> (Folder, String) {
@@ -70,62 +71,39 @@ fn each_query_gets_its_verdict_and_names_stay_text() {
 }
 
 #[test]
-fn losses_get_a_cause_and_are_no_regressions_once_they_are_known() {
+fn offers_lead_to_the_cause_of_losses_which_are_no_regressions_once_they_are_known() {
     let spare = format!("(declare-const spare Int)(assert (> spare 7)){GIVES_UP_ON_STRINGS}");
-    let (folder, limit) = folder_with(&[("first", &spare), ("copy", &spare), ("easy", EASY)]);
-    let compare = format!("compare q {UPGRADE} {limit} --fail-on-regression");
-
-    has(&folder.ends(1, &compare), &["## 1 cause", "| 001 | 2 | ", "5.4.2 → 5.5.0"]);
-    let compared: Value =
-        serde_json::from_str(&folder.read("compared/compare.json")).expect("JSON");
-    let change = &compared["changes"][0];
-    assert!(!change["example"].to_string().contains('7'), "{change}");
-    let report = change["report"].as_str().expect("a path");
-    assert!(folder.path("compared").join(report).is_file());
-
-    // The same file is known by its text, and another one by its cause.
-    folder.write("q/other.smt2", GIVES_UP_ON_STRINGS);
-    let said = folder.run(&format!("{compare} --known compared --out second"));
-    has(&said, &["Known already: 3 regressions"]);
-    has(&folder.ends(2, &format!("{compare} --known compared")), &["is also --out"]);
-}
-
-#[test]
-fn an_option_that_restores_a_loss_is_tried_on_all_queries() {
-    let script = "(set-logic QF_NIA)(declare-const a Int)(assert (not ((_ divisible 2) (div a 0))))\
-                  (assert ((_ divisible 2) (div 0 0)))(check-sat)";
-    let folder = Folder::new(script, &["cvc5@1.3.2", "cvc5@1.4.2"]);
-    folder.write("easy.smt2", EASY);
-    let limit = option(users_limit_for("cvc5@1.3.2", script));
-
-    let solvers = "--target cvc5@1.4.2 --reference cvc5@1.3.2";
-    let compared = folder.json(&format!("compare a.smt2 easy.smt2 {solvers} --limit {limit}"));
-    let effect = &compared["options"][0];
-    assert_eq!(effect["option"], "--sat-solver=minisat", "{compared}");
-    assert_eq!([&effect["restored"], &effect["others"]["same"]], [1, 1], "{effect}");
-}
-
-#[test]
-fn a_comparison_offers_its_continuation_then_its_triage_and_then_a_search() {
-    let (folder, limit) = folder_with(&[("my query", GIVES_UP_ON_STRINGS)]);
+    let (folder, limit) = folder_with(&[("a query", &spare), ("copy", &spare), ("easy", EASY)]);
+    let compare = format!("compare q {UPGRADE} {limit}");
     let offered = |said: &str| {
         let offer = said.lines().find_map(|line| line.strip_prefix("next: mulstringfuzz "));
         offer.expect("an offer").to_owned()
     };
 
-    let said =
-        folder.run(&format!("compare q {UPGRADE} {limit} --no-triage --budget 1ms -o 'my out'"));
+    let said = folder.run(&format!("{compare} --no-triage --budget 1ms -o 'my out'"));
     has(&said, &["| unsettled |", "Not finished"]);
 
     let said = folder.run(&offered(&said).replace("--budget 1ms", ""));
-    has(&said, &["## 1 regression", "`my query`"]);
+    has(&said, &["## 2 regressions", "`a query`"]);
 
-    let said = folder.run(&offered(&said));
-    has(&said, &["## 1 cause"]);
+    let said = folder.ends(1, &format!("{} --fail-on-regression", offered(&said)));
+    has(&said, &["## 1 cause", "| 001 | 2 | ", "5.4.2 → 5.5.0"]);
+    let compared: Value = serde_json::from_str(&folder.read("my out/compare.json")).expect("JSON");
+    let change = &compared["changes"][0];
+    assert!(!change["example"].to_string().contains('7'), "{change}");
+    let report = change["report"].as_str().expect("a path");
+    assert!(folder.path("my out").join(report).is_file());
 
-    let search = offered(&said).replace("--budget 10m", "--evaluations 1 --no-triage --out run");
-    folder.run(&search);
-    has(&folder.read("run/evaluations.csv"), &["my query.smt2"]);
+    // This variant sets no breakpoints, which would take seconds.
+    let small = format!("--variant diverse {ONLY_SEARCH}");
+    folder.run(&offered(&said).replace("--budget 10m", &small));
+    has(&folder.read("run/evaluations.csv"), &["a query.smt2"]);
+
+    // The same file is known by its text, and another one by its cause.
+    folder.write("q/other.smt2", GIVES_UP_ON_STRINGS);
+    let knowing = format!("{compare} --fail-on-regression --known 'my out'");
+    has(&folder.run(&format!("{knowing} --out second")), &["Known already: 3 regressions"]);
+    has(&folder.ends(2, &format!("{knowing} --out 'my out'")), &["is also --out"]);
 }
 
 #[test]
@@ -217,13 +195,19 @@ fn a_proof_that_another_solver_loses_gets_its_option_and_stays_a_proof() {
                   (assert (= #x2 (select cells (bvadd #x000003 ((_ zero_extend 12) j)))))\
                   (check-sat)";
     let folder = Folder::new(script, &["cvc5@1.4.2", "z3@5.5.0"]);
+    folder.write("easy.smt2", EASY);
     let limit = option(users_limit_for("z3@5.5.0", script));
 
     let solvers = "--target cvc5@1.4.2 --reference z3@5.5.0";
-    let compared = folder.json(&format!("compare a.smt2 {solvers} --limit {limit}"));
+    let compared = folder.json(&format!("compare a.smt2 easy.smt2 {solvers} --limit {limit}"));
     let cure = &find(&compared, "a")["cure"];
     assert_eq!([&cure["option"], &cure["run"]["result"]], ["--enum-inst", "unsat"]);
     has(&folder.read("compared/compare.md"), &["## Cures", "restores 1 of the 1"]);
+
+    // The option is tried on all queries.
+    let effect = &compared["options"][0];
+    assert_eq!(effect["option"], "--enum-inst", "{compared}");
+    assert_eq!([&effect["restored"], &effect["others"]["same"]], [1, 1], "{effect}");
 
     let report = folder.read("compared/triage/clusters/001/report.md");
     assert!(report.contains("unsat") && !report.contains("QF_"), "{report}");
@@ -299,9 +283,10 @@ fn a_search_first_runs_a_seed_with_its_options_and_later_queries() {
     let seed = format!("(set-option :smt.relevancy 0)(set-option :timeout 9)(check-sat){SLOW}");
     let (folder, limit) = folder_with(&[("log", &seed)]);
 
+    // Without a fork server a search sets no breakpoints, which would take seconds.
     folder.run(&format!(
-        "fuzz {UPGRADE} {limit} --generator seeds --seeds q --evaluations 1 --no-triage --no-hunt \
-         --no-confirm --no-learn --out run"
+        "fuzz {UPGRADE} {limit} --generator seeds --seeds q --executor process --no-learn \
+         {ONLY_SEARCH}"
     ));
     let candidate = folder.read("run/candidates/001/instance.smt2");
     has(&candidate, &[":smt.relevancy 0", "str.in_re"]);

@@ -49,18 +49,23 @@ impl Mutator for Negate {
     }
 }
 
-/// Z3 against itself, so that no script is a candidate.
+/// Z3 against itself, so that no script is a candidate. A profile of the caller's names the target.
 fn plain(folder: &Folder) -> Fuzzer {
-    folder.link("same", "z3@5.4.2");
-    Fuzzer::new(&folder.path("same").to_string_lossy(), "z3@5.4.2")
+    let profile = "[[solver]]\nname = 'mine'\nlike = 'z3@5.4.2'\nsummary = 'Z3 by another name'\n";
+    folder.write("mine.toml", profile);
+
+    Fuzzer::new("mine", "z3@5.4.2")
+        .profiles(folder.path("mine.toml"))
         .limit(LIMIT)
-        .generations(1)
+        .generations(0)
         .jobs(NonZeroUsize::MIN)
 }
 
 #[test]
 fn added_parts_make_and_rank_scripts_and_a_stateful_objective_comes_to_the_same_state_again() {
-    let folder = Folder::new("", &["z3@5.4.2"]);
+    // What is bred from this seed is answered at once, unlike many fresh scripts.
+    let seed = "(declare-const x String)(assert (= (str.len x) 1))(check-sat)";
+    let folder = Folder::new(seed, &["z3@5.4.2"]);
     let (told, mut count) = (Arc::new(Mutex::new(Vec::new())), 0);
     let newest = {
         let told = Arc::clone(&told);
@@ -72,19 +77,24 @@ fn added_parts_make_and_rank_scripts_and_a_stateful_objective_comes_to_the_same_
     };
     let seen = || std::mem::take(&mut *told.lock().expect("no panic"));
     let without_mutator = plain(&folder)
+        // Breakpoints would take seconds at each start.
+        .variant("work-no-coverage")
+        .generator("seeds")
+        .seeds(folder.path("a.smt2"))
         .add_generator("lengths", Asserting("(= (str.len x) N)"))
         .stateful_objective("newest", newest);
     let (fuzzer, run) = (without_mutator.clone().add_mutator(Negate), folder.path("run"));
 
     let summary = fuzzer.run(&run).expect("a run").summary;
+    assert!(summary.target.starts_with("mine"), "{}", summary.target);
     let first = seen();
     assert_eq!(first.len() as u64, summary.evaluations - summary.invalid, "each valid script once");
-    has(&folder.read("run/evaluations.csv"), &[",lengths,", ",negate,"]);
 
     has(&without_mutator.resume(&run).expect_err("a refusal").to_string(), &["mutators", "negate"]);
-    fuzzer.generations(2).resume(&run).expect("it goes on");
+    fuzzer.generations(1).resume(&run).expect("it goes on");
     let resumed = seen();
     assert!(resumed.len() > first.len() && resumed.starts_with(&first));
+    has(&folder.read("run/evaluations.csv"), &[",lengths,", ",negate,"]);
 
     // The scripts are recorded, so a replay needs only the objective.
     without_mutator.replay(&run, folder.path("again")).expect("a replay");
@@ -94,7 +104,7 @@ fn added_parts_make_and_rank_scripts_and_a_stateful_objective_comes_to_the_same_
 }
 
 #[test]
-fn a_generator_that_the_run_cannot_use_is_refused_before_it_begins() {
+fn a_generator_or_a_solver_that_the_run_cannot_use_is_refused_before_it_begins() {
     let folder = Folder::new("", &["z3@5.4.2"]);
     let fuzzer = plain(&folder).add_generator("bits", Asserting("(= (bvnot (_ bvN 8)) #x00)"));
     has(
@@ -105,18 +115,7 @@ fn a_generator_that_the_run_cannot_use_is_refused_before_it_begins() {
         &fuzzer.variant("stringfuzz").run(folder.path("run")).expect_err("a refusal").to_string(),
         &["no further"],
     );
+    let without_profiles = Fuzzer::new("mine", "z3@5.4.2").generations(0);
+    assert!(without_profiles.run(folder.path("run")).is_err());
     assert!(!folder.path("run").exists());
-}
-
-#[test]
-fn a_profile_of_the_callers_names_a_solver() {
-    let folder = Folder::new("", &["z3@5.4.2"]);
-    folder.write(
-        "mine.toml",
-        "[[solver]]\nname = 'mine'\nlike = 'z3@5.4.2'\nsummary = 'Z3 by another name'\n",
-    );
-    let fuzzer = Fuzzer::new("mine", "z3@5.4.2").limit(LIMIT).generations(0);
-    assert!(fuzzer.run(folder.path("run")).is_err());
-    let outcome = fuzzer.profiles(folder.path("mine.toml")).run(folder.path("run")).expect("a run");
-    assert!(outcome.summary.target.starts_with("mine") && outcome.summary.evaluations > 0);
 }

@@ -124,15 +124,15 @@ fn no_option_or_declaration_outlives_its_script_in_persistent_mode() {
 }
 
 #[test]
-fn a_search_with_a_ladder_screens_records_work_and_is_replayed_and_resumed() {
+fn a_search_with_a_ladder_screens_records_in_order_and_any_jobs_resume_and_replay_it() {
     let folder = tempfile::tempdir().expect("a folder");
     let (folder, alone) = (folder.path(), "--no-triage --no-hunt --no-confirm");
     let _installed = [solver("z3@5.4.1"), solver("cvc4")];
     let said = told(
         folder,
         &format!(
-            "fuzz --variant diverse --target z3@5.4.1 {alone} --no-learn --pop 8 --generations 2 \
-             -j 2 -o run"
+            "fuzz --variant diverse --target z3@5.4.1 {alone} --no-learn --pop 4 --generations 6 \
+             -j 5 -o run"
         ),
     );
     assert_eq!(said.matches("gets no fork server").count(), 1, "{said}");
@@ -142,11 +142,12 @@ fn a_search_with_a_ladder_screens_records_work_and_is_replayed_and_resumed() {
         ),
         "{said}"
     );
+
     let before = rows(&folder.join("run"));
-    told(folder, &format!("fuzz --resume run {alone} --generations 4"));
+    told(folder, &format!("fuzz --resume run {alone} --generations 8 -j 2"));
     let rows = rows(&folder.join("run"));
     assert_eq!(rows[..before.len()], before);
-    assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 4 * 2);
+    assert_eq!(rows.iter().filter(|row| row["operator"] == "small").count(), 8);
     let is_skipped = |row: &Row| row["reference_result"] == "skipped";
     assert!(rows.iter().filter(|row| is_skipped(row)).count() > rows.len() / 4);
     assert!(
@@ -157,49 +158,33 @@ fn a_search_with_a_ladder_screens_records_work_and_is_replayed_and_resumed() {
         rows.iter().all(|row| !row["target_result"].ends_with("sat")
             || row["target_work"].parse::<u64>().is_ok())
     );
-    told(folder, "fuzz --replay run -o again -j 1");
-    let [first, again] = ["run", "again"]
-        .map(|run| fs::read(folder.join(run).join("evaluations.csv")).expect("a table"));
-    assert_eq!(first, again);
+
+    // With several jobs, generations overlap.
+    let numbers = |column: &str| -> Vec<usize> {
+        rows.iter().map(|row| row[column].parse().expect("a number")).collect()
+    };
+    assert!(numbers("id").into_iter().eq(0..rows.len()));
+    assert!(numbers("generation").is_sorted());
+    assert_eq!(numbers("generation").last(), Some(&8));
+
+    let table = |run: &str| fs::read(folder.join(run).join("evaluations.csv")).expect("a table");
+    for jobs in [1, 3] {
+        told(folder, &format!("fuzz --replay run -o again-{jobs} -j {jobs}"));
+        assert_eq!(table(&format!("again-{jobs}")), table("run"), "{jobs} jobs");
+    }
+
     assert_eq!(program(folder, "fuzz --resume run --no-ladder").status.code(), Some(2));
     let said =
-        told(folder, &format!("fuzz --resume run {alone} --generations 5 --executor process"));
+        told(folder, &format!("fuzz --resume run {alone} --generations 9 --executor process"));
     assert!(!said.contains("fork server"), "{said}");
     let config = fs::read_to_string(folder.join("run/config.toml")).expect("it is there");
     let (without_ladder, _) = config.split_once("[screening]").expect("the table");
     fs::write(folder.join("run/config.toml"), without_ladder).expect("writable");
     assert_eq!(
-        program(folder, "fuzz --resume run --generations 6").status.code(),
+        program(folder, "fuzz --resume run --generations 10").status.code(),
         Some(2),
         "it would be another search"
     );
-}
-
-#[test]
-fn generations_that_overlap_are_recorded_in_order_and_any_jobs_resume_and_replay_them() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let folder = folder.path();
-    let _installed = [solver("z3@5.4.1"), solver("cvc4")];
-    let alone = "--no-triage --no-hunt --no-confirm";
-    let search = "--variant diverse --target z3@5.4.1 --no-learn --pop 8";
-
-    told(folder, &format!("fuzz {search} {alone} --generations 8 -j 5 -o run"));
-    let before = rows(&folder.join("run"));
-    told(folder, &format!("fuzz --resume run {alone} --generations 11 -j 2"));
-    let after = rows(&folder.join("run"));
-    assert_eq!(after[..before.len()], before);
-
-    let numbers = |column: &str| -> Vec<usize> {
-        after.iter().map(|row| row[column].parse().expect("a number")).collect()
-    };
-    assert!(numbers("id").into_iter().eq(0..after.len()));
-    assert!(numbers("generation").is_sorted());
-    assert_eq!(numbers("generation").last(), Some(&11));
-
-    for jobs in [1, 3] {
-        told(folder, &format!("fuzz --replay run -o again-{jobs} -j {jobs}"));
-        assert_eq!(rows(&folder.join(format!("again-{jobs}"))), after, "{jobs} jobs");
-    }
 }
 
 #[test]
@@ -344,8 +329,10 @@ fn a_reduction_that_is_refused_late_leaves_its_output_file_as_it_was() {
 #[test]
 fn a_hunt_climbs_to_what_a_hard_seed_needs_unless_it_has_a_limit() {
     let folder = with_shell_solvers(&[r#"(= var0 "b")"#, r#"(= (str.at var0 1) "a")"#]);
-    let hunt = "hunt --profiles own.toml --solver late --seeds seeds --minimise none -n 20";
-    for (out, more, has_ladder) in [("ladder", "", true), ("whole", "--limit 2s", false)] {
+    let hunt = "hunt --profiles own.toml --solver late --seeds seeds --minimise none";
+    // With a limit, the first scripts of the hard seed are answered already.
+    let hunts = [("ladder", "-n 20", true), ("whole", "-n 12 --limit 2s", false)];
+    for (out, more, has_ladder) in hunts {
         let said = told(folder.path(), &format!("{hunt} {more} -o {out}"));
         let outcome = json(&folder.path().join(out).join("hunt.json"));
         assert_eq!(

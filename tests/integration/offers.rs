@@ -29,16 +29,20 @@ fn folder_with(script: &str) -> (Folder, String) {
     (folder, format!("--profiles own.toml --limit {}", option(limit)))
 }
 
-/// Runs the commands in this output, and returns what they print.
-#[track_caller]
-fn run_offers(folder: &Folder, said: &str) -> String {
+/// The commands in this output.
+fn offers(said: &str) -> Vec<&str> {
     let offers = said.lines().filter(|line| !line.starts_with("note:")).filter_map(|line| {
         let (_, offer) =
             line.split_once(": mulstringfuzz ").or(line.split_once("`mulstringfuzz "))?;
         offer.split('`').next()
     });
+    offers.collect()
+}
 
-    let printed: Vec<String> = offers.map(|offer| folder.run(offer)).collect();
+/// Runs the commands in this output, and returns what they print.
+#[track_caller]
+fn run_offers(folder: &Folder, said: &str) -> String {
+    let printed: Vec<String> = offers(said).into_iter().map(|offer| folder.run(offer)).collect();
     assert!(!printed.is_empty(), "nothing is offered:\n{said}");
     printed.concat()
 }
@@ -63,13 +67,18 @@ fn a_stopped_triage_continues_with_its_solvers_and_limits_whether_they_are_named
 #[test]
 fn matrix_and_explain_offer_a_triage_that_confirms_their_slow_script() {
     let (folder, common) = folder_with(SLOW);
+    let matrix = format!("matrix 'my query.smt2' --solver old --solver new {common} -o m");
+    let explain = format!("explain 'my query.smt2' {PAIR} {common} --budget 1ms -o e");
 
-    let said =
-        folder.run(&format!("matrix 'my query.smt2' --solver old --solver new {common} -o m"));
-    has(&run_offers(&folder, &said), &["1 confirmed"]);
-
-    let said = folder.run(&format!("explain 'my query.smt2' {PAIR} {common} --budget 1ms -o e"));
-    has(&run_offers(&folder, &said), &["1 confirmed"]);
+    // Longer confirmations and an explanation would double the time. The second triage resumes the
+    // first one.
+    let limit = common.rsplit(' ').next().expect("a limit");
+    let brief = format!("--no-explain --confirm-limit {limit} --out t");
+    for line in [matrix, explain] {
+        let said = folder.run(&line);
+        let [triage] = offers(&said)[..] else { panic!("not one offer:\n{said}") };
+        has(&folder.run(&format!("{triage} {brief}")), &["1 confirmed"]);
+    }
 }
 
 #[test]

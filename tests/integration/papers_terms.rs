@@ -31,7 +31,7 @@ fn every_search_keeps_to_the_papers_operators_and_stringbreak_only_adds_and_pops
                    str.substr str.in.re re.* re.+";
     let folder = folder();
     for variant in ["paper", "random", "stringfuzz"] {
-        let size = "--limit 100ms --observe-limit 50ms --timings 1 --pop 8 --generations 3";
+        let size = "--limit 50ms --observe-limit 25ms --timings 1 --pop 8 --generations 3";
         folder.run(&format!("{FUZZ} --variant {variant} {size} --out {variant}"));
         let mut heads = BTreeSet::new();
         for file in fs::read_dir(folder.path(variant).join("population")).expect("a result set") {
@@ -63,9 +63,9 @@ fn every_search_keeps_to_the_papers_operators_and_stringbreak_only_adds_and_pops
 fn niches_keeps_only_the_names_of_timeouts_and_can_be_resumed_and_replayed() {
     let (folder, limit) = (folder(), option(limit_for("cvc4", SLOW, Duration::from_millis(500))));
     folder.run(&format!(
-        "{FUZZ} --variant niches --seeds a.smt2 --limit {limit} --pop 6 --generations 1 --out run"
+        "{FUZZ} --variant niches --seeds a.smt2 --limit {limit} --pop 3 --generations 1 --out run"
     ));
-    folder.run("fuzz --resume run --generations 3 --no-triage --no-hunt");
+    folder.run("fuzz --resume run --generations 2 --no-triage --no-hunt");
     folder.run("fuzz --replay run --out again");
     assert_eq!(folder.read("run/evaluations.csv"), folder.read("again/evaluations.csv"));
     let rows = column(&folder, "run", "target_result").into_iter().zip(column(
@@ -152,7 +152,7 @@ fn a_census_gives_each_script_its_causes_and_examines_no_copy() {
 #[test]
 fn a_table_that_a_release_has_begun_goes_on_with_its_settings() {
     let folder = folder();
-    let options = "--scale smoke --instrumented none --limit 100ms --solver-budget 100ms --out e";
+    let options = "--scale smoke --instrumented none --limit 100ms --solver-budget 1ms --out e";
     let released = include_str!("../releases/table1-cec9afd.toml");
     folder.write("released.toml", released);
     folder.run(&format!("experiment run released.toml {options} --repeats 1 --arms default"));

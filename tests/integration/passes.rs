@@ -2,6 +2,7 @@
 
 use crate::support::folder::{Folder, has};
 use crate::support::regressions::GIVES_UP_ON_STRINGS;
+use crate::support::timing::{option, users_limit_for};
 
 const SOLVERS: [&str; 2] = ["z3@5.5.0", "z3@5.4.2"];
 const PAIR: &str = "--target z3@5.5.0 --reference z3@5.4.2";
@@ -51,7 +52,8 @@ fn a_timeout_of_both_solvers_passes_unless_it_hides_a_later_query() {
     let folder = folder();
     folder.write("hard.smt2", HARD);
     folder.write("hidden.smt2", format!("{HARD}(assert (> x 0))(check-sat)"));
-    let compare = |inputs| format!("compare {inputs} {PAIR} --limit 0.3s --fail-on-regression");
+    let limit = option(users_limit_for("z3@5.4.2", EASY));
+    let compare = |inputs| format!("compare {inputs} {PAIR} --limit {limit} --fail-on-regression");
 
     folder.run(&compare("a.smt2 hard.smt2 idle.smt2"));
     assert_incomplete(&folder, &compare("hard.smt2"), "nothing was checked");
@@ -75,7 +77,8 @@ fn a_triage_fails_for_each_script_that_it_has_not_settled() {
 #[test]
 fn a_search_passes_once_it_has_run_a_script() {
     let folder = folder();
-    let fuzz = format!("fuzz {PAIR} --seeds a.smt2 --jobs 1 --fail-on-regression");
+    // Without a fork server a search sets no breakpoints, which would take seconds.
+    let fuzz = format!("fuzz {PAIR} --seeds a.smt2 --executor process -j 1 --fail-on-regression");
 
     assert_incomplete(&folder, &format!("{fuzz} --budget 1ms -o empty"), "nothing was checked");
     has(&folder.read("empty/junit.xml"), &["failures=\"1\"", "nothing was checked"]);

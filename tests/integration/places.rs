@@ -64,9 +64,10 @@ fn a_merge_lists_once_the_wrong_answer_that_two_runs_have_found() {
     let script = "(declare-const t String)(assert (str.< t t))(check-sat)";
     folder.write("seeds/order.smt2", script);
     for run in ["run1", "run2"] {
+        // Without a fork server a search sets no breakpoints, which would take seconds.
         folder.run(&format!(
             "fuzz --target z3str3 --reference z3seq --instrumented none --generator seeds \
-             --seeds seeds --evaluations 1 --limit 200ms --out {run}"
+             --seeds seeds --evaluations 1 --limit 200ms --executor process --out {run}"
         ));
     }
 

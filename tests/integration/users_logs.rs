@@ -28,7 +28,8 @@ fn commands_for_many_scripts_take_each_script_by_itself() {
     folder.run(&format!("triage a.smt2 {UPGRADE} --limit 1s --no-explain --out t"));
     has(&folder.read("t/clusters/001/reduced.smt2"), &["str.contains"]);
 
-    let options = "--generator seeds --evaluations 2 --no-triage --no-hunt --no-confirm";
+    let options =
+        "--generator seeds --evaluations 2 --executor process --no-triage --no-hunt --no-confirm";
     folder.run(&format!("fuzz {UPGRADE} --seeds a.smt2 {options} --out run"));
     has(&folder.read("run/evaluations.csv"), &["1-1--a.smt2", "5-1--a.smt2"]);
 }

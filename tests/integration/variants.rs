@@ -5,6 +5,8 @@ use crate::support::sweep::Sweep;
 
 const ALONE: &str =
     "--limit 200ms --no-learn --no-confirm --no-triage --no-hunt --instrumented none";
+/// Without a fork server a search sets no breakpoints, which would take seconds.
+const UNFORKED: &str = "--target z3@5.4.2 --reference cvc5@1.4.2 --executor process";
 
 #[test]
 #[ignore = "a long check"]
@@ -47,8 +49,7 @@ fn the_search_by_work_uses_every_source_and_can_be_resumed_replayed_and_drawn() 
 #[test]
 fn a_search_takes_the_kinds_of_generate() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
-    let fuzz =
-        format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 4 --generations 2");
+    let fuzz = format!("fuzz {UNFORKED} {ALONE} --pop 4 --generations 2");
     folder.run(&format!("{fuzz} --generator stringfuzz-regex --out regex"));
     let rows = folder.read("regex/evaluations.csv");
     assert!(
@@ -70,8 +71,7 @@ fn a_search_takes_the_kinds_of_generate() {
 #[test]
 fn options_that_steered_the_released_search_keep_it() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
-    let fuzz =
-        format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 2 --generations 0");
+    let fuzz = format!("fuzz {UNFORKED} {ALONE} --pop 2 --generations 0");
     folder.write("fresh.toml", "\u{feff}# A control\r\nvariant = 'fresh'\r\n");
     let cases = [
         ("", "work"),
@@ -81,8 +81,7 @@ fn options_that_steered_the_released_search_keep_it() {
         ("--config fresh.toml --variant diverse", "diverse"),
         ("--mutation 0.5", "diverse"),
         ("--seeds 0/population --mutators typefuzz", "work"),
-        ("--executor process", "work"),
-        ("--executor process --variant corpus", "corpus"),
+        ("--variant corpus", "corpus"),
     ];
     // The others read the first run.
     let mut cases = cases.into_iter().enumerate();
@@ -171,8 +170,7 @@ fn a_comparison_runs_each_search_once_and_takes_further_repeats() {
 #[test]
 fn a_copy_of_a_runs_configuration_selects_the_same_search() {
     let folder = Folder::new("", &["z3@5.4.2", "cvc5@1.4.2"]);
-    let fuzz =
-        format!("fuzz --target z3@5.4.2 --reference cvc5@1.4.2 {ALONE} --pop 3 --generations 0");
+    let fuzz = format!("fuzz {UNFORKED} {ALONE} --pop 3 --generations 0");
     let searches = [
         "",
         "--reference small-models --variant smallest",
@@ -184,7 +182,8 @@ fn a_copy_of_a_runs_configuration_selects_the_same_search() {
         folder.run(&format!("{fuzz} {options} --out {run}"));
         folder.write("elsewhere/mine.toml", folder.read(&format!("{run}/config.toml")));
         folder.run(&format!(
-            "fuzz --config elsewhere/mine.toml --no-triage --no-hunt --out copy-{run}"
+            "fuzz --config elsewhere/mine.toml --no-triage --no-hunt --executor process \
+             --out copy-{run}"
         ));
         let [first, copy] = [format!("{run}"), format!("copy-{run}")].map(|run| {
             let config = folder.read(&format!("{run}/config.toml"));

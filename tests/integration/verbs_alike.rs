@@ -89,21 +89,28 @@ fn a_folder_of_scripts_gives_a_folder_of_results_whatever_is_wrong_with_one() {
 }
 
 #[test]
-fn a_run_starts_from_a_file_a_folder_or_standard_input_and_its_triage_has_its_solvers() {
+fn numbered_runs_start_from_a_file_a_folder_or_standard_input_and_a_triage_has_their_solvers() {
     let folder = folder();
     let at = folder.path();
-    for (seeds, out, count) in [("-", "one", 1), ("in/a.smt2", "two", 1), ("in", "three", 2)] {
+    for (seeds, number, count) in [("-", 1, 1), ("in/a.smt2", 2, 1), ("in", 3, 2)] {
         let search = "--target z3seq --limit 300ms --pop 2 --generations 0 --no-confirm \
-                      --no-triage --no-hunt";
-        run(at, &format!("fuzz -i {seeds} {search} -o {out}"), 0);
-        let rows = fs::read_to_string(at.join(out).join("evaluations.csv")).expect("a record");
+                      --no-triage --no-hunt --executor process";
+        let printed = run(at, &format!("fuzz -i {seeds} {search}"), 0);
+        let out = format!("runs/fuzz-00{number}");
+        assert!(
+            printed.contains(&out) && at.join(&out).join("summary.json").is_file(),
+            "{printed}"
+        );
+
+        let rows = fs::read_to_string(at.join(&out).join("evaluations.csv")).expect("a record");
         assert_eq!(rows.matches(",seed,").count(), count, "{seeds}");
         assert!(
-            run(at, &format!("fuzz --replay {out} -o {out}-again"), 0)
+            run(at, &format!("fuzz --replay {out} -o again-{number}"), 0)
                 .contains("they are those of")
         );
     }
-    let listed = run(at, "triage three in/a.smt2 --no-explain --budget 0s --json -q -o triage", 0);
+    let listed =
+        run(at, "triage runs/fuzz-003 in/a.smt2 --no-explain --budget 0s --json -q -o triage", 0);
     assert!(
         listed.contains("\"target\": \"z3seq@4.8.10\"")
             && listed.contains("\"limit_seconds\": 0.3"),
@@ -160,19 +167,6 @@ fn setup_runs_no_python_file_of_the_working_folder() {
 }
 
 #[test]
-fn runs_without_a_folder_are_numbered() {
-    let folder = folder();
-    for name in ["runs/fuzz-001", "runs/fuzz-002"] {
-        let printed =
-            run(folder.path(), "fuzz --pop 2 --evaluations 2 --no-confirm --no-learn --no-hunt", 0);
-        assert!(
-            printed.contains(name) && folder.path().join(name).join("summary.json").is_file(),
-            "{printed}"
-        );
-    }
-}
-
-#[test]
 fn any_number_of_jobs_is_lowered_with_one_warning() {
     let folder = folder();
     for name in ["z3str3", "cvc4"] {
@@ -180,7 +174,7 @@ fn any_number_of_jobs_is_lowered_with_one_warning() {
     }
     for line in [
         "generate strings -n 3 -o fresh",
-        "fuzz --pop 2 --evaluations 2 --no-confirm --no-learn --no-hunt -o run",
+        "fuzz --pop 2 --evaluations 2 --no-confirm --no-learn --no-hunt --executor process -o run",
         "setup cvc4",
     ] {
         let printed = run(folder.path(), &format!("{line} -j {}", usize::MAX), 0);
