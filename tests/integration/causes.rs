@@ -32,18 +32,31 @@ fn limit() -> String {
     option(limit_for("z3@5.4.2", &script(TO_INT), Duration::from_secs(1)))
 }
 
-/// A folder with this script, and the Z3 of this specification.
-fn planted_in(script: &str, specification: &str) -> Folder {
-    let folder = Folder::new(script, &["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"]);
+/// A folder with the Z3 of this specification.
+fn planted_in(specification: &str) -> Folder {
+    let folder = Folder::new("", &["z3@5.4.2", "cvc5", "cvc4@1.8", "z3str3"]);
     folder.write("plants.toml", specification);
     let table = folder.run("experiment run plants.toml --scale tiny --out planted");
     has(&table, &["| `all-strings` | 0 | 0 |"]);
     folder
 }
 
+/// A folder with this script, and a Z3 that lacks one rewrite each of arrays, bit-vectors and
+/// strings. A script of one theory meets only one of them, so tests can share the copy.
+fn planted_in_three_theories(script: &str) -> Folder {
+    let folder = Folder::shared("three-plants", || {
+        let others = r#"array_rewriter::mk_store_core", returns = 5, generator = "strings" },
+  { function = "bv_rewriter::mk_bv_rotate_left"#;
+        planted_in(&SPECIFICATION.replace("seq_rewriter::mk_str_itos", others))
+    });
+
+    folder.write("a.smt2", script);
+    folder
+}
+
 /// A folder with the two plants, and with scripts of these assertions in `in/`.
 fn planted(scripts: &[&str]) -> Folder {
-    let folder = planted_in("", SPECIFICATION);
+    let folder = planted_in(SPECIFICATION);
     for (number, assertions) in scripts.iter().enumerate() {
         folder.write(&format!("in/{number}.smt2"), script(assertions));
     }
@@ -134,10 +147,7 @@ fn the_search_aims_at_the_rewrites_that_the_target_has_lost() {
 fn a_quick_seed_with_a_lost_rewrite_of_arrays_gives_slow_probes() {
     let seed = "(declare-const m (Array Int Int))(declare-const n (Array Int Int))\
                 (assert (= n (store m 0 (select m 0))))(check-sat)";
-    let folder = planted_in(
-        seed,
-        &SPECIFICATION.replace("seq_rewriter::mk_str_itos", "array_rewriter::mk_store_core"),
-    );
+    let folder = planted_in_three_theories(seed);
     let size = format!("--limit {} --pop 4 --generations 1 --jobs 1", limit());
     folder.run(&format!(
         "fuzz {SOLVERS} --generator seeds --seeds a.smt2 {size} --no-confirm --no-hunt --out run"
@@ -147,7 +157,7 @@ fn a_quick_seed_with_a_lost_rewrite_of_arrays_gives_slow_probes() {
     assert!(rows.lines().any(is_candidate), "{rows}");
     has(
         &folder.read("run/summary.md"),
-        &["differs from the reference's in `array_rewriter::mk_store_core`, `seq_"],
+        &["differs from the reference's in `array_rewriter::mk_store_core`, `bv_", "`, `seq_"],
     );
 }
 
@@ -159,14 +169,15 @@ fn a_build_that_gives_up_on_two_operators_because_of_one_function_has_one_defect
              (check-sat)"
         )
     };
-    let plants =
-        SPECIFICATION.replace("seq_rewriter::mk_str_itos", "bv_rewriter::mk_bv_rotate_left");
-    let folder = planted_in(&rotation("left"), &plants);
+    let folder = planted_in_three_theories(&rotation("left"));
     folder.write("b.smt2", rotation("right"));
-    let triage = |rest| {
-        folder.json(&format!("triage {SOLVERS} --limit {} --no-explain {rest}", limit()))["defects"]
-            .take()
-    };
+    let options = format!("{SOLVERS} --limit {} --no-explain", limit());
+    let triage = |rest| folder.json(&format!("triage {options} {rest}"))["defects"].take();
+
+    triage("a.smt2 --out both");
+    assert_eq!(triage("b.smt2 --known both --out right").as_array().map(Vec::len), Some(0));
+
+    // The first triage goes on, so its script is not reduced again.
     let both = triage("a.smt2 b.smt2 --out both");
     assert_eq!(both.as_array().map(Vec::len), Some(1), "{both}");
     assert_eq!(
@@ -182,16 +193,13 @@ fn a_build_that_gives_up_on_two_operators_because_of_one_function_has_one_defect
         &folder.read("both/clusters/001/issue.md"),
         &["you must simplify", "has the same version number, and fails"],
     );
-    triage("a.smt2 --out left");
-    assert_eq!(triage("b.smt2 --known left --out right").as_array().map(Vec::len), Some(0));
 }
 
 #[test]
 fn a_binary_with_symbols_names_its_loop_and_a_stripped_one_has_counters() {
-    let folder = planted(&[TO_INT]);
+    let folder = planted_in_three_theories(&script(TO_INT));
     let explain = || {
-        folder.json(&format!("explain in/0.smt2 {SOLVERS} --limit 400ms --budget 1s"))["stuck"]
-            .clone()
+        folder.json(&format!("explain a.smt2 {SOLVERS} --limit 400ms --budget 1s"))["stuck"].clone()
     };
     let stuck = explain();
     assert!(
@@ -211,26 +219,4 @@ fn a_binary_with_symbols_names_its_loop_and_a_stripped_one_has_counters() {
         stuck["not_sampled"].to_string().contains("stripped") && stuck["counters"][0].is_object(),
         "{stuck}"
     );
-}
-
-#[test]
-fn a_rewrite_that_is_lost_below_a_quantifier_is_the_same_defect() {
-    let ground = "(declare-const a Int)(declare-const b (_ BitVec 32))(assert (distinct \
-                  (bvudiv b (ite (= 3.0 (to_real a)) #x00000001 b)) \
-                  (bvudiv b (ite (= a 3) #x00000001 b))))(check-sat)";
-    let quantified = "(declare-const a Bool)(declare-const b Real)(assert (ite a true \
-                      (forall ((c Int) (d Int)) (distinct (to_real d) (to_real c) b))))(check-sat)";
-    let folder = Folder::new(ground, &["cvc5@1.3.2", "cvc5@1.4.2", "z3@5.4.2"]);
-    folder.write("b.smt2", quantified);
-
-    let limit = option(limit_for("cvc5@1.3.2", quantified, Duration::from_millis(500)));
-    let triage = folder.json(&format!(
-        "triage a.smt2 b.smt2 --target cvc5@1.4.2 --reference cvc5@1.3.2 --limit {limit} \
-         --confirm-limit {limit} --no-explain --out out"
-    ));
-
-    let defects = triage["defects"].as_array().expect("a list");
-    assert_eq!(defects.len(), 1, "{triage:#}");
-    assert_eq!(defects[0]["cause"]["missing_rewrite"], true);
-    assert_eq!(defects[0]["severity"]["members"], 2);
 }

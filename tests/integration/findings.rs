@@ -24,7 +24,10 @@ fn a_crash_that_needs_size_fails_a_triage_and_is_shown_small() {
     has(&folder.ends(1, &format!("{triage} --out out")), &["1 finding", "crashes", "first bad"]);
 
     let page = folder.read("out/hunt/findings/001/finding.md");
-    has(&page, &["at n = 3", "python3 grow.py"]);
+    has(
+        &page,
+        &["at n = 3", "python3 grow.py", "z3@5.5.0 is the first bad release after z3@5.4.2"],
+    );
     assert!(page.len() < 4000 && !page.contains("secret"), "{page}");
     has(&folder.read("out/hunt/findings/001/grow.py"), &["re.opt"]);
 
@@ -67,14 +70,11 @@ fn a_wrong_unsat_of_an_incremental_script_gets_an_assignment() {
 }
 
 #[test]
-fn a_comparison_gives_a_wrong_answer_its_release_and_does_not_count_it_as_solved() {
+fn a_wrong_answer_does_not_count_as_solved_and_is_bisected() {
     let folder = Folder::new(WRONG_LATER, &["z3@4.8.10", "z3@4.8.9"]);
-    let compared =
-        folder.json("compare a.smt2 --target z3@4.8.10 --reference z3@4.8.9 --limit 1s --out out");
 
-    let finding = &compared["findings"][0];
-    has(&finding["because"].to_string(), &["z3@4.8.10 is the first bad release after z3@4.8.9"]);
-    assert!(!folder.read("out/hunt-answers/findings/001/reduced.smt2").contains("spare"));
+    let compared =
+        folder.json("compare a.smt2 --target z3@4.8.10 --reference z3@4.8.9 --no-triage");
     assert_eq!(compared["target"]["solved"], 0, "{compared}");
 
     has(&folder.run("bisect a.smt2 --good z3@4.8.9 --bad z3@4.8.10"), &["first bad", "4.8.10"]);
@@ -105,6 +105,7 @@ fn a_reduction_that_the_budget_has_paused_goes_on_where_it_was() {
         "{finished}"
     );
     assert_eq!(finished["bytes_before"], paused["bytes_before"]);
+    assert!(!folder.read("out/findings/001/reduced.smt2").contains("spare"));
 }
 
 #[test]

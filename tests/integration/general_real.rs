@@ -53,8 +53,9 @@ fn an_objective_is_the_one_command_that_stays_and_only_z3_gets_its_test() {
     let folder = Folder::new(script, &["z3@5.0.0", "z3@4.16.0", "cvc5@1.4.2"]);
     let limit = option(users_limit_for("z3@4.16.0", script));
     let solvers = "--target z3@5.0.0 --reference z3@4.16.0";
-    let list = folder
-        .json(&format!("triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --out t"));
+    let list = folder.json(&format!(
+        "triage a.smt2 {solvers} --limit {limit} --confirm-limit {limit} --no-explain --out t"
+    ));
     assert_eq!(list["defects"][0]["cause"]["needs"], serde_json::json!(["objective"]), "{list}");
     has(
         &folder.read("t/clusters/001/report.md"),
@@ -133,13 +134,13 @@ fn the_experiment_counts_a_defect_only_with_the_features_and_the_releases_of_a_r
         report("other-releases", "needs = [], good-again = '5.5.0'"),
     ];
     let spec = format!(
-        "title = 'T'\nreports = [{}]\nscale.tiny = {{ set = 's', budget = '1s', jobs = 2 }}",
+        "title = 'T'\nreports = [{}]\nscale.tiny = {{ set = 's', budget = '100ms', jobs = 2 }}",
         reports.join(",")
     );
     folder.write("spec.toml", spec);
     let run = "experiment run spec.toml --scale tiny --out e";
     has(&folder.run(run), &["of 3", "other-feature"]);
-    // A second is too short for a search, so the run is given a defect and measured again.
+    // The budget is too short for a search, so the run is given a defect and measured again.
     let root = "e/runs/z3-5.4.2-5.5.0/001";
     let slow = "(set-logic QF_S)(declare-const a String)(declare-const b String)\
                 (assert (= (str.indexof a b 2) (str.len a)))(check-sat)";

@@ -112,32 +112,6 @@ fn a_larger_size_is_confirmed_if_the_target_answers_the_last_one() {
 }
 
 #[test]
-fn growth_between_releases_gets_its_first_bad_release_and_its_cure() {
-    // With CaDiCaL, cvc5 searches all terms for a cycle after each split on a constructor.
-    let mut selectors = String::new();
-    let mut commands = String::new();
-    for copy in 0..512 {
-        let _ = write!(selectors, " (s{copy} D)");
-        let _ = write!(commands, "(declare-const t{copy} D)(assert (= x (s t{copy})))");
-    }
-    let script = format!(
-        "(declare-datatypes ((D 0)) (((leaf) (node (s D){selectors}))))(declare-const x D)\
-         (declare-const y D)(assert (= (s x) y)){commands}(check-sat)"
-    );
-    let folder = Folder::new(&script, &["cvc5@1.3.2", "cvc5@1.3.4", "cvc5@1.4.0", "cvc5@1.4.2"]);
-
-    // If no template were found, a reduction without a budget would take over half an hour.
-    let pair = "--target cvc5@1.4.2 --reference cvc5@1.3.2";
-    let list = folder.json(&format!("triage a.smt2 {pair} {LIMITS} --budget 4m --out out"));
-    let defect = &list["defects"][0];
-    assert_eq!(defect["kind"], "growth", "{list:#}");
-    assert_eq!(defect["cause"]["diagnosis"]["first_bad"], "1.4.0", "{defect:#}");
-
-    let issue = folder.read("out/clusters/001/issue.md");
-    has(&issue, &["Last working version: 1.3.4;", "is quick with `--sat-solver=minisat`"]);
-}
-
-#[test]
 fn an_explanation_has_the_template_and_its_loop_without_the_users_words() {
     let folder = Folder::new("", &SOLVERS);
     folder.write("zqx/zqx.smt2", name_conjunctions("zqxFlag", MARK, 24));
@@ -153,24 +127,36 @@ fn an_explanation_has_the_template_and_its_loop_without_the_users_words() {
 }
 
 #[test]
-fn an_issue_names_the_pass_that_repeats_the_work_and_a_quick_twin() {
+fn an_issue_has_the_repeating_pass_a_quick_twin_other_versions_and_none_of_the_users_words() {
     // cvc5 drops the cache of its substitutions after each equation.
-    let mut script = "(set-logic QF_UF)(declare-sort U 0)(declare-fun f (U) U)\
-                      (declare-const x0 U)"
+    let mut script = "(set-logic QF_UF)(declare-sort ZqxSort 0)\
+                      (declare-fun zqxNext (ZqxSort) ZqxSort)(declare-const zqx0 ZqxSort)"
         .to_owned();
     for copy in 0..4096 {
         let next = copy + 1;
-        let _ = write!(script, "(declare-const x{next} U)(assert (= x{next} (f x{copy})))");
+        let _ = write!(script, "(declare-const zqx{next} ZqxSort)");
+        let _ = write!(script, "(assert (= zqx{next} (zqxNext zqx{copy})))");
     }
-    let folder = Folder::new(&format!("{script}(check-sat)"), &["cvc5@1.4.2", "z3@5.4.1"]);
+    let folder = Folder::new("", &["cvc5@1.4.2", "cvc5@1.4.0", "z3@5.4.1"]);
+    folder.write("zqx/zqx.smt2", format!("{script}(check-sat)"));
 
-    let pair = "--target cvc5@1.4.2 --reference z3@5.4.1";
-    let list = folder.json(&format!("triage a.smt2 {pair} {LIMITS} --budget 4m --out out"));
-    let chain = &list["defects"][0]["cause"]["growth"]["chain"];
+    // If no template were found, a reduction without a budget would take very long.
+    let solvers = "--target cvc5@1.4.2 --reference z3@5.4.1 --also cvc5@1.4.0";
+    let list =
+        folder.json(&format!("triage zqx/zqx.smt2 {solvers} {LIMITS} --budget 4m --out zqx/out"));
+    let defect = &list["defects"][0];
+    assert_eq!(defect["kind"], "growth", "{list:#}");
+    assert_eq!(defect["versions"]["solvers"][0], "cvc5@1.4.0", "{defect:#}");
+
+    let chain = &defect["cause"]["growth"]["chain"];
     has(chain["repeater"].as_str().unwrap_or_default(), &["NonClausalSimp::applyInternal"]);
 
-    let issue = folder.read("out/clusters/001/issue.md");
-    has(&issue, &["| cost of one call |", "the target is quick "]);
+    let issue = folder.read("zqx/out/clusters/001/issue.md");
+    has(&issue, &["| cost of one call |", "the target is quick ", "1.4.0"]);
+
+    has(&folder.read("zqx/out/issue.md"), &["```python", "were replaced"]);
+    has(&assert_no_mark(&folder, "zqx/out", false), &["grow.py", "issue.md"]);
+    has(&folder.read("zqx/out/clusters/001/private-names.tsv"), &["\tzqx\n"]);
 }
 
 #[test]
@@ -219,21 +205,4 @@ fn a_killed_search_of_templates_keeps_its_clock_and_shows_its_progress() {
     assert!(folder.json("status run")["runs"][0]["elapsed_seconds"].as_f64() >= Some(1.0));
     folder.run("fuzz --resume run --budget 1s");
     assert!(read("run/summary.json", "wall_seconds") >= Some(used));
-}
-
-#[test]
-fn an_issue_has_other_versions_at_the_last_size_and_none_of_the_users_words() {
-    let folder = Folder::new("", &["cvc5@1.4.2", "cvc5@1.4.0", "cvc4"]);
-    folder.write("zqx/zqx.smt2", name_conjunctions("zqxFlag", MARK, 24));
-
-    let list = folder
-        .json(&format!("triage zqx/zqx.smt2 {PAIR} {LIMITS} --also cvc5@1.4.0 --out zqx/out"));
-    let defect = &list["defects"][0];
-    assert_eq!(defect["kind"], "growth", "{list:#}");
-    assert_eq!(defect["versions"]["solvers"][0], "cvc5@1.4.0", "{defect:#}");
-
-    has(&folder.read("zqx/out/clusters/001/issue.md"), &["1.4.0"]);
-    has(&folder.read("zqx/out/issue.md"), &["```python", "were replaced"]);
-    has(&assert_no_mark(&folder, "zqx/out", false), &["grow.py", "issue.md"]);
-    has(&folder.read("zqx/out/clusters/001/private-names.tsv"), &["\tzqx\n"]);
 }

@@ -37,18 +37,22 @@ fn without_a_quick_solver_a_script_is_located_and_with_one_it_is_a_defect() {
     let folder = Folder::new(&padded, &["z3@5.4.2", "z3@5.5.0"]);
     let limit = limit("z3@5.4.2", SLOW);
     let common = format!("a.smt2 --target z3@5.5.0 --limit {limit} --confirm-limit {limit}");
+    let triage = format!("triage {common} --no-explain");
 
-    let said = run_with_only(&folder, &["5.5.0"], 5, &format!("triage {common} --fail-on-defect"));
+    let said = run_with_only(&folder, &["5.5.0"], 5, &format!("{triage} --fail-on-defect"));
     has(&said, &["No defect without a quick reference, but 1 cause", "| no reference |"]);
     let report = folder.read("triaged/clusters/001/report.md");
     has(&report, &["**no defect**", "str.in_re", "It is in `"]);
     assert!(!folder.read("triaged/clusters/001/reduced.smt2").contains('7'));
     assert!(!folder.path("triaged/issue.md").exists());
 
+    // A cause names the operators of its regular expression.
+    has(&folder.read("triaged/triage.md"), &["`str.in_re`, on `re.*`"]);
+
     let reduce = format!("reduce {common} --keep slow --max-tests 4");
     has(&run_with_only(&folder, &["5.5.0"], 0, &reduce), &["slow, without a reference"]);
 
-    let said = run_with_only(&folder, &["5.4.2"], 0, &format!("triage {common} --no-explain"));
+    let said = run_with_only(&folder, &["5.4.2"], 0, &triage);
     has(&said, &["z3@5.4.2 is the reference", "1 confirmed"]);
     has(&folder.read("triaged-1/clusters/001/report.md"), &["**no defect**"]);
 }
@@ -99,13 +103,13 @@ fn a_script_is_confirmed_as_it_came_if_only_its_parts_together_are_slow_enough()
 
 #[test]
 fn a_definition_that_hangs_after_the_answer_is_named_and_reduced() {
-    let row = (1..32).fold("one".to_owned(), |row, _| format!("(concat one {row})"));
+    // Each bit doubles the time, and these take seconds. More would only prolong the reduction.
+    let row = (1..22).fold("one".to_owned(), |row, _| format!("(concat one {row})"));
     let script = format!(
         "(set-logic QF_BV)(declare-const x (_ BitVec 1))(declare-const y (_ BitVec 1))\
-         (declare-const all (_ BitVec 32))(declare-const other (_ BitVec 7))\
-         (assert (bvult other #b0000101))(assert (= all #xffffffff))(check-sat)\
+         (declare-const other (_ BitVec 7))(assert (bvult other #b0000101))(check-sat)\
          (define-fun one () (_ BitVec 1) (bvand x y))\
-         (define-fun zero () Bool (= (_ bv0 34) (concat #b00 (bvand all (bvnot {row})))))"
+         (define-fun zero () Bool (= (_ bv0 24) (concat #b00 (bvnot {row}))))"
     );
     let folder = Folder::new(&script, &["boolector", "z3@5.5.0"]);
 
@@ -134,23 +138,6 @@ fn an_option_for_models_stays_and_giving_up_counts_against_another_solver() {
     ));
     assert_eq!(list["defects"][0]["kind"], "gives-up", "{list}");
     has(&folder.read("triaged/defects.jsonl"), &["(set-option :produce-models true)\\n(set-logic"]);
-}
-
-#[test]
-fn a_cause_names_the_operators_of_its_regular_expression() {
-    // A literal that repeats one letter would be a template.
-    let letters: String = ('a'..='z').cycle().take(44).collect();
-    let script = format!(
-        "(assert (str.in_re \"{letters}\" ((_ re.loop 44 44) (re.opt re.allchar))))(check-sat)"
-    );
-    let folder = Folder::new(&script, &["cvc4@1.8", "z3@5.5.0"]);
-    let limit = limit("z3@5.5.0", &script);
-
-    let list = folder.json(&format!(
-        "triage a.smt2 --target cvc4@1.8 --reference z3@5.5.0 --limit {limit} \
-         --confirm-limit {limit} --no-explain"
-    ));
-    has(&list["defects"][0]["cause"]["summary"].to_string(), &["`re.loop`", "`re.opt`"]);
 }
 
 #[test]
