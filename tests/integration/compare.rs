@@ -107,6 +107,21 @@ fn offers_lead_to_the_cause_of_losses_which_are_no_regressions_once_they_are_kno
 }
 
 #[test]
+fn an_option_that_restores_a_loss_is_tried_on_all_queries() {
+    let script = "(set-logic QF_NIA)(declare-const a Int)(assert (not ((_ divisible 2) (div a 0))))\
+                  (assert ((_ divisible 2) (div 0 0)))(check-sat)";
+    let folder = Folder::new(script, &["cvc5@1.3.2", "cvc5@1.4.2"]);
+    folder.write("easy.smt2", EASY);
+    let limit = option(users_limit_for("cvc5@1.3.2", script));
+
+    let solvers = "--target cvc5@1.4.2 --reference cvc5@1.3.2";
+    let compared = folder.json(&format!("compare a.smt2 easy.smt2 {solvers} --limit {limit}"));
+    let effect = &compared["options"][0];
+    assert_eq!(effect["option"], "--sat-solver=minisat", "{compared}");
+    assert_eq!([&effect["restored"], &effect["others"]["same"]], [1, 1], "{effect}");
+}
+
+#[test]
 fn an_unfinished_comparison_replaces_no_finished_one() {
     let (folder, limit) = folder_with(&[("lost", GIVES_UP_ON_STRINGS)]);
     let compare = format!("compare q {UPGRADE} {limit} --no-triage --fail-on-regression");
