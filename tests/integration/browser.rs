@@ -1,4 +1,4 @@
-//! The page in a real browser: Debian's Chromium, which `scripts/requirements.sh --tests` installs.
+//! The page in a real browser: Debian's Chromium, which `scripts/requirements.sh --long` installs.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ fn browser() -> PathBuf {
         std::env::split_paths(&folders).flat_map(|folder| BROWSERS.map(|name| folder.join(name)));
     places
         .find(|place| place.is_file())
-        .expect("Chromium is installed: run scripts/requirements.sh --tests as root, or install it")
+        .expect("Chromium is installed: run scripts/requirements.sh --long as root, or install it")
 }
 
 /// Loads a page from a file, at a width and in a theme; `arguments` say what to do with it.

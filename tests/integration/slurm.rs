@@ -49,7 +49,7 @@ impl Cluster {
         let said = fs::read_to_string(&said).unwrap_or_default();
         assert!(
             status.success(),
-            "the test needs a Slurm that it can start; `scripts/requirements.sh --tests` installs \
+            "the test needs a Slurm that it can start; `scripts/requirements.sh --long` installs \
              it: {said}"
         );
     }

@@ -40,7 +40,9 @@ pub(crate) fn write(drawing: &Drawing, size: Size) -> Result<Vec<u8>, ExportErro
     let mut page = Page::new();
     page.content.transform([scale as f32, 0.0, 0.0, -scale as f32, 0.0, bounds.y2]);
     page.content.set_line_join(LineJoinStyle::RoundJoin);
-    shapes::list(drawing).iter().for_each(|it| page.paint(it));
+    for painted in shapes::list(drawing) {
+        page.paint(&painted);
+    }
 
     let mut pdf = Pdf::new();
     // pdfLaTeX warns about any later version.

@@ -234,8 +234,9 @@ pub(crate) fn resume(
     anyhow::ensure!(
         roles.lines().has_same_lines(&lines),
         "the instrumented solver is not the build that the run began with: its lines differ; \
-         build the same sources with the same compiler, or begin a new run. A Z3 that was built \
-         before version 0.8.0 is made by `MULSTRINGFUZZ_UNITY=0 mulstringfuzz setup`"
+         build the same sources with the same compiler, or begin a new run. For a run on Z3 from \
+         before version 0.8.0, set its solvers up in a new MULSTRINGFUZZ_CACHE, with \
+         MULSTRINGFUZZ_UNITY=0"
     );
     Journal::open(&directory)?;
     let mut bench = roles.into_bench(&config, asked.jobs.get())?.screening(&config, interrupt);

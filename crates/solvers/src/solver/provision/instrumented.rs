@@ -36,13 +36,16 @@ const UNITY: &str = "2: -O1 --coverage -g0, unity units, precompiled common head
 /// The recipe that compiles each source alone. GCC inlines less then, so its lines differ a little,
 /// and a run that has counted them goes on only with them.
 const SEPARATE: &str = "1: -O1 --coverage -g0, precompiled standard headers, -no-pie";
-/// The variable by which users choose between the two.
+/// The variable by which users choose between the two, as 1 or 0.
 const VARIABLE: &str = "MULSTRINGFUZZ_UNITY";
 
 /// The recipe that the user asks for.
 fn chosen_recipe() -> Option<&'static str> {
-    let value = std::env::var_os(VARIABLE).filter(|it| !it.is_empty())?;
-    Some(if value == "0" { SEPARATE } else { UNITY })
+    match std::env::var(VARIABLE).as_deref() {
+        Ok("0") => Some(SEPARATE),
+        Ok("1") => Some(UNITY),
+        _ => None,
+    }
 }
 
 /// What makes Z3's makefiles.
@@ -126,11 +129,10 @@ pub(super) fn provide(
     let shares =
         profile.instrumented.as_ref().is_none_or(|it| it.counters == CounterSource::SharedMemory);
     let wanted = hash_text(&RUNTIME.whole_text());
-    // A finished build stays, whichever recipe made it: stored runs need its lines.
-    let earlier = Build::load(&folder).filter(|Build { state, .. }| match chosen_recipe() {
-        Some(recipe) => state.recipe == recipe,
-        None => state.compiled || state.recipe == UNITY,
-    });
+    // A build stays, whichever recipe made it: stored runs need its lines.
+    let earlier = Build::load(&folder)
+        .filter(|build| chosen_recipe().is_none_or(|recipe| build.state.recipe == recipe))
+        .filter(|build| build.state.compiled || build.work().join(Header::Common.name()).exists());
     // A build outlives the machine's default compiler, unless the user asks for another.
     let chosen = Compiler::chosen(setup.interrupt)?;
     if let (None, Some(name)) = (&chosen, compiler::chosen()) {

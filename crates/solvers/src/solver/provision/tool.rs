@@ -53,10 +53,20 @@ pub(super) fn succeed(
     purpose: &str,
     interrupt: &Interrupt,
 ) -> Result<Run, ProvisionError> {
+    check(attempt(command, interrupt)?, purpose)
+}
+
+/// Runs `command`, which may fail.
+pub(super) fn attempt(command: Command, interrupt: &Interrupt) -> Result<Run, ProvisionError> {
     let run = run(command, &Limits::wall(PATIENCE_SECONDS), interrupt)?;
     if run.stopped == Some(Stopped::Interrupted) {
         return Err(ProvisionError::Interrupted);
     }
+    Ok(run)
+}
+
+/// The run of a command that was to `purpose`, if it succeeded.
+pub(super) fn check(run: Run, purpose: &str) -> Result<Run, ProvisionError> {
     if run.succeeded() && run.whole_output().is_some() {
         return Ok(run);
     }

@@ -65,7 +65,8 @@ pub(super) fn configure(
         .and_then(|()| fs::write(compat.join("format"), FORMAT))
         .map_err(ProvisionError::files(&compat))?;
     let lenient = compiler.lenient_flags();
-    let flags = format!("--coverage -g0 -fno-pie{lenient} -isystem {}", compat.display());
+    let compat = msf_support::shell::quote(&compat.display().to_string());
+    let flags = format!("--coverage -g0 -fno-pie{lenient} -isystem {compat}");
     let make = tool::find("make", purpose)?;
     let define = |name: &str, value: &dyn std::fmt::Display| format!("-D{name}={value}");
     let mut command = Command::new(cmake)

@@ -1,5 +1,5 @@
-//! Compiles many sources as one unit. Most of a Z3 source's time goes to the headers and templates
-//! that its neighbours use too, and a unit compiles those once.
+//! Compiles many sources as one unit. A unit compiles only once the headers and templates that
+//! its sources share.
 //!
 //! Z3 is not written for this: two sources may have one static name. No list says which. A unit
 //! that the compiler refuses is split before the source that it complains of, so that any release
@@ -16,13 +16,15 @@ use rayon::prelude::*;
 use super::super::compiler::Compiler;
 use super::super::{ProvisionError, Setup, Step, record, tool};
 use super::header::Header;
-use crate::solver::process::Command;
+use crate::solver::process::{Command, Run};
 
 /// The folder, in the build, of the objects and their notes.
 pub(super) const OBJECTS: &str = "objects";
 /// A unit ends with the source that takes it past this size. GCC then needs under 1 GB, and Z3 has
 /// a unit for each of 30 cores.
 const UNIT_BYTES: u64 = 450_000;
+/// GCC names this flag when it stops at a fault in a source, in any language.
+const STOP_AT_FAULT: &str = "-Wfatal-errors";
 
 /// The sources of a program, and how they are compiled.
 pub(super) struct Sources<'a> {
@@ -74,7 +76,7 @@ impl Sources<'_> {
                 .collect::<Result<_, _>>()
         })?;
 
-        // A refused unit leaves notes, and a killed one may have been split another way.
+        // A refused unit leaves notes.
         let names: BTreeSet<String> = names.into_iter().flatten().collect();
         for file in record::files(&objects) {
             if !names.contains(&*file.file_stem().unwrap_or_default().to_string_lossy()) {
@@ -92,18 +94,18 @@ impl Compilation<'_> {
         let header = self.shared.unwrap_or(Header::Standard);
         let files = &self.sources.files[unit.clone()];
 
-        match self.compile_as(&name, files, header) {
-            Err(ProvisionError::ToolFailed { output, .. }) if files.len() > 1 => {
-                let split = unit.start + find_split(&output, &name, files.len());
+        if let Some(refusal) = self.compile_as(&name, files, header)? {
+            if files.len() > 1 {
+                let split = unit.start + find_split(&refusal.stderr_text(), &name, files.len());
                 let mut names = self.compile(unit.start..split)?;
                 names.extend(self.compile(split..unit.end)?);
                 return Ok(names);
             }
+
             // The source may clash with a header that it does not include itself.
-            Err(ProvisionError::ToolFailed { .. }) if header != Header::Standard => {
-                self.compile_as(&name, files, Header::Standard)?;
+            if let Some(refusal) = self.compile_as(&name, files, Header::Standard)? {
+                tool::check(refusal, self.purpose)?;
             }
-            ended => ended?,
         }
 
         for file in files {
@@ -116,17 +118,18 @@ impl Compilation<'_> {
         Ok(vec![name])
     }
 
-    /// Makes the object `name`, unless it is there.
+    /// Makes the object `name`, unless it is there. Returns the compiler's run if it finds a fault in
+    /// the sources. A lack of memory or disk is an error instead: other units would have other lines.
     fn compile_as(
         &self,
         name: &str,
         files: &[PathBuf],
         header: Header,
-    ) -> Result<(), ProvisionError> {
+    ) -> Result<Option<Run>, ProvisionError> {
         let Sources { compiler, work, flags, .. } = self.sources;
         let object = work.join(OBJECTS).join(name).with_extension("o");
         if object.exists() {
-            return Ok(());
+            return Ok(None);
         }
 
         let source = match files {
@@ -137,14 +140,20 @@ impl Compilation<'_> {
         let unfinished = object.with_extension("unfinished");
         let command = Command::new(&compiler.path)
             .args(flags.iter().map(String::as_str))
-            .args(["-w", "-Wfatal-errors", "-fdiagnostics-plain-output", "-pipe"])
+            .args(["-w", STOP_AT_FAULT, "-fdiagnostics-plain-output", "-pipe"])
             .args(["-include", header.name(), "-c"])
             .arg(source)
             .arg("-o")
             .arg(&unfinished)
             .in_folder(work);
-        tool::succeed(command, self.purpose, self.setup.interrupt)?;
-        fs::rename(&unfinished, &object).map_err(ProvisionError::files(&object))
+        let run = tool::attempt(command, self.setup.interrupt)?;
+        if !run.succeeded() && run.stderr_text().contains(STOP_AT_FAULT) {
+            return Ok(Some(run));
+        }
+
+        tool::check(run, self.purpose)?;
+        fs::rename(&unfinished, &object).map_err(ProvisionError::files(&object))?;
+        Ok(None)
     }
 }
 
