@@ -62,7 +62,7 @@ install_crate() {
 
 confirm_a_defect() (
     program=$home/bin/mulstringfuzz
-    at_most 35 "$program"
+    at_most 30 "$program"
     ! grep -qaF "$scratch/" "$program" || fail "the program names the folder in which it was built"
     cd "$home"
     unset OLDPWD
