@@ -6,7 +6,6 @@ use std::time::Duration;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::printer::{self, PrintOptions};
 use msf_solvers::coverage::FunctionTable;
-use msf_solvers::evaluate::{Fusion, Observe};
 use msf_solvers::solver::process::Interrupt;
 use serde_json::Value;
 
@@ -96,14 +95,7 @@ fn the_lines_of_all_functions_make_the_lines_of_the_run() {
     let notes = instrumented.solver.notes().expect("it is instrumented");
     let map = &instrumented.map;
     let table = FunctionTable::read(&notes, map).expect("sound notes");
-    let observe = Observe {
-        instrumented: Some(instrumented.clone()),
-        trace: None,
-        fusion: Fusion::default(),
-        limit: Duration::from_secs(60),
-        soft_limit: None,
-        max_trace_lines: None,
-    };
+    let observe = counted::observe(instrumented.clone(), None, Duration::from_secs(60));
 
     let counters = observe.counters(&counted::script(8, 35), &Interrupt::new());
     let counters = counters.expect("it runs").expect("counters");

@@ -8,11 +8,11 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::{Fusion, Instrumented, Observe, Observed};
+use msf_solvers::evaluate::{Instrumented, Observe, Observed};
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::trace::TraceLines;
 
-use crate::support::counted;
+use crate::support::counted::{self, observe};
 use crate::support::installed::{built, map_folder, script};
 use crate::support::own_process::passed_in_own_process;
 
@@ -43,17 +43,6 @@ fn left_behind() -> Vec<String> {
         .flat_map(|folder| names(folder))
         .filter(|name| name.starts_with(&ours) || name.contains("mulstringfuzz-counters"))
         .collect()
-}
-
-fn observe(instrumented: Instrumented, trace: Option<TraceLines>, limit: Duration) -> Observe {
-    Observe {
-        instrumented: Some(instrumented),
-        trace,
-        fusion: Fusion::Fused,
-        limit,
-        soft_limit: None,
-        max_trace_lines: None,
-    }
 }
 
 fn run(observe: &Observe, script: &Script) -> Observed {

@@ -1,9 +1,12 @@
 //! Boolector is the instrumented solver of most tests, because it is built in half a minute.
 
+use std::time::Duration;
+
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::Script;
-use msf_solvers::evaluate::Instrumented;
+use msf_solvers::evaluate::{Fusion, Instrumented, Observe};
 use msf_solvers::solver::process::Interrupt;
+use msf_solvers::trace::TraceLines;
 
 use super::folder::Folder;
 use super::installed::{built, map_folder};
@@ -17,6 +20,22 @@ pub(crate) const ENDLESS: u64 = (1 << 61) - 1;
 
 pub(crate) fn open() -> Instrumented {
     Instrumented::open(built(NAME), &map_folder(), &Interrupt::new()).expect("a sound build")
+}
+
+/// Runs of an instrumented solver that only `limit` ends.
+pub(crate) fn observe(
+    instrumented: Instrumented,
+    trace: Option<TraceLines>,
+    limit: Duration,
+) -> Observe {
+    Observe {
+        instrumented: Some(instrumented),
+        trace,
+        fusion: Fusion::Fused,
+        limit,
+        soft_limit: None,
+        max_trace_lines: None,
+    }
 }
 
 /// A folder with `quick.smt2`, `hard.smt2`, which takes a moment, and `endless.smt2`.

@@ -11,7 +11,8 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use rayon::prelude::*;
+use msf_support::parallel;
+use msf_support::threads::thread_pool;
 
 use super::super::compiler::Compiler;
 use super::super::{ProvisionError, Setup, Step, record, tool};
@@ -65,16 +66,9 @@ impl Sources<'_> {
 
         let compilation =
             Compilation { sources: self, setup, purpose, shared, compiled: AtomicUsize::new(0) };
-        let pool = rayon::ThreadPoolBuilder::new().num_threads(setup.jobs).build();
-        let pool =
-            pool.map_err(|error| ProvisionError::files(&objects)(std::io::Error::other(error)))?;
-        let names: Vec<Vec<String>> = pool.install(|| {
-            units
-                .into_iter()
-                .par_bridge()
-                .map(|it| compilation.compile(it))
-                .collect::<Result<_, _>>()
-        })?;
+        let pool = thread_pool(setup.jobs).map_err(std::io::Error::other);
+        let pool = pool.map_err(ProvisionError::files(&objects))?;
+        let names = pool.install(|| parallel::try_map(units, |it| compilation.compile(it)))?;
 
         // A refused unit leaves notes.
         let names: BTreeSet<String> = names.into_iter().flatten().collect();
