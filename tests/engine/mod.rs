@@ -15,6 +15,7 @@ mod teacher;
 mod support {
     use msf_support::random;
 
+    pub(super) mod copy;
     pub(super) mod faults;
     mod fixture;
     pub(super) mod own_process;

@@ -7,6 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Output;
 
+use crate::support::copy::copy_folder;
 use crate::support::shell_solver::{EXPERIMENT, program_without_real_solvers, solver_that};
 use crate::support::sweep::Sweep;
 
@@ -49,19 +50,6 @@ fn files_by_kind(root: &Path) -> BTreeMap<String, PathBuf> {
         }
     }
     found
-}
-
-fn copy(from: &Path, to: &Path) {
-    fs::create_dir_all(to).expect("a folder");
-    for entry in fs::read_dir(from).expect("a folder") {
-        let path = entry.expect("an entry").path();
-        let target = to.join(path.file_name().expect("a name"));
-        if path.is_dir() {
-            copy(&path, &target);
-        } else {
-            fs::copy(&path, &target).expect("a copy");
-        }
-    }
 }
 
 /// The ways in which a file is damaged.
@@ -156,7 +144,7 @@ fn times_told(folder: &Path, verbs: &[&str], sweep: Sweep) -> usize {
     for ((number, (kind, file)), way) in sweep.draw(cases) {
         let how = DAMAGE[(number + way) % DAMAGE.len()];
         let root = folder.join("run");
-        copy(&folder.join("whole"), &root);
+        copy_folder(&folder.join("whole"), &root);
         damage(&root.join(file), how);
 
         // Drawing its plots takes the page most of the time of this test.

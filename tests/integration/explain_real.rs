@@ -34,11 +34,11 @@ fn write_scripts(solvers: &[&str]) -> Folder {
 }
 
 /// Where the time of the slow script goes, by counts that the solver's own limit ends.
-fn count_lines(folder: &Folder) -> Value {
+fn count_lines(folder: &Folder, options: &str) -> Value {
     // The budget must allow for the observed runs. The tiny limit keeps all other runs short.
     let limits =
         format!("--observe-soft-limit {WORK} --observe-limit 60s --budget 3m --limit 10ms");
-    let line = format!("explain slow.smt2 --instrumented z3str3-gcov {limits}");
+    let line = format!("explain slow.smt2 --instrumented z3str3-gcov {limits} {options}");
     folder.json(&line)["where_time_goes"].take()
 }
 
@@ -67,10 +67,15 @@ fn assert_string_theory_leads(found: &Value) {
 #[test]
 #[ignore = "needs the instrumented Z3"]
 fn the_string_theory_is_among_the_five_hottest_and_containers_are_not() {
-    let found = count_lines(&write_scripts(&["z3str3", "cvc4"]));
+    let folder = write_scripts(&["z3str3", "cvc4"]);
 
-    assert_string_theory_leads(&found);
-    assert!(found["fast"].is_null(), "{found}");
+    let alone = count_lines(&folder, "");
+    assert_string_theory_leads(&alone);
+    assert!(alone["fast"].is_null(), "{alone}");
+
+    let beside = count_lines(&folder, "--against quick.smt2");
+    assert_string_theory_leads(&beside);
+    assert!(number(&beside["fast"]["executions"]) * 3.0 < number(&beside["slow"]["executions"]));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 #![allow(deprecated, reason = "scripts/checks/mutants.py builds this into the unit tests")]
 
+pub(crate) mod copy;
 pub(crate) mod counted;
 pub(crate) mod coverage_program;
 pub(crate) mod experiment;

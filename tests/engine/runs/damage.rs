@@ -3,6 +3,7 @@
 use crate::engine_tests::scripted::{
     Options, assert_same_results, config, read, replay, resume, resume_counting, run,
 };
+use crate::engine_tests::support::copy::copy_folder;
 use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -32,7 +33,7 @@ impl Runs {
     /// A copy of the run that stopped early; without its checkpoint if that is wanted.
     fn copy(&self, name: &str, checkpoint: bool) -> PathBuf {
         let root = self.folder.path().join(name);
-        copy(&self.begun, &root);
+        copy_folder(&self.begun, &root);
         if !checkpoint {
             fs::remove_file(root.join("checkpoint")).unwrap();
         }
@@ -67,19 +68,6 @@ impl Runs {
     fn dead(&self) -> Vec<u32> {
         let living = self.living();
         (0..20).filter(|id| !living.contains(id)).collect()
-    }
-}
-
-fn copy(from: &Path, to: &Path) {
-    fs::create_dir_all(to).unwrap();
-    for entry in fs::read_dir(from).unwrap() {
-        let path = entry.unwrap().path();
-        let target = to.join(path.file_name().unwrap());
-        if path.is_dir() {
-            copy(&path, &target);
-        } else {
-            fs::copy(&path, &target).unwrap();
-        }
     }
 }
 

@@ -6,6 +6,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
+use super::copy::copy_folder;
 use super::fixture::made_once_in_this_run;
 use super::installed::solver;
 
@@ -24,14 +25,10 @@ impl Folder {
 
     /// A copy of the folder that `make` returns. Tests that give one `name` share one call of it.
     pub(crate) fn shared(name: &str, make: impl FnOnce() -> Folder) -> Self {
-        let copy = |from: &Path, to: &Path| {
-            let status = Command::new("cp").arg("-a").arg(from.join(".")).arg(to).status();
-            assert!(status.expect("cp starts").success());
-        };
-        let made = made_once_in_this_run(name, |made| copy(make().0.path(), &made.join("folder")));
+        let made = made_once_in_this_run(name, |made| copy_folder(make().0.path(), &made.join("folder")));
 
         let folder = Folder(tempfile::tempdir().expect("a folder"));
-        copy(&made.join("folder"), folder.0.path());
+        copy_folder(&made.join("folder"), folder.0.path());
         folder
     }
 
