@@ -11,9 +11,11 @@ pub(crate) mod growth; // templates on which the target's time grows too fast
 pub(crate) mod shape; // which scripts are equal up to names and literals
 pub(crate) mod reports; // the texts of reports, lists and issues
 pub(crate) mod hunt; // the search for wrong answers and crashes
+pub(crate) mod builds; // earlier builds of the target, and whether they fail too
 pub(crate) mod store; // slow scripts → one defect per cause
 pub(crate) mod results; // what a path that a user names is, and what it holds
 pub(crate) mod identity; // whether defects of different runs have one cause
+pub(crate) mod excuse; // whether a known cause excuses a failure
 pub(crate) mod decisions; // what maintainers have decided on causes
 pub(crate) mod compare; // what another version does to a user's queries
 pub(crate) mod guard; // defects as regression tests: pass or fail, bisection, export

@@ -1,16 +1,16 @@
 //! What maintainers have decided on causes, as a TOML file that a team can commit and edit.
 
+mod blocks;
+
 use std::fmt;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
+use self::blocks::{HEADER, keep_comments, split_blocks, update};
 use super::identity::Identity;
 use msf_support::storage::write_atomically;
-
-/// The line with which each decision begins.
-const HEADER: &str = "[[decision]]";
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
@@ -84,9 +84,10 @@ impl Decisions {
         &self.all
     }
 
-    /// The decision that excuses a cause.
+    /// The decision that excuses a cause without a run. One on its own build comes first.
     pub(crate) fn find(&self, cause: &Identity) -> Option<&Decision> {
-        self.all.iter().find(|it| it.cause.is_same_as(cause))
+        let covering = self.all.iter().filter(|it| it.cause.covers(cause));
+        covering.min_by_key(|it| it.cause.build != cause.build)
     }
 
     /// The same for the defect or finding in a folder.
@@ -104,42 +105,49 @@ impl Decisions {
         cause
     }
 
-    /// Writes the file with `new` in place of the first decision on a cause. Without one, all on
-    /// that cause go.
-    pub(crate) fn replace(&self, cause: &Identity, new: Option<&Decision>) -> anyhow::Result<()> {
-        let goes = |it: &Decision| match new {
-            Some(_) => Some(it) == self.find(cause),
-            None => it.cause.is_same_as(cause),
-        };
+    /// Writes the file with a further decision.
+    pub(crate) fn add(&self, new: &Decision) -> anyhow::Result<()> {
+        let text = format!("{}\n\n{}", self.text.trim_end(), print(new)?);
+        self.write(text.trim_start(), self.all.iter().chain([new]))
+    }
 
-        let mut text = String::new();
-        let mut decisions = self.all.iter();
-        let mut is_replaced = false;
+    /// Writes the file with `new` in the place of `old`, whose comments stay where they are.
+    pub(crate) fn change(&self, old: &Decision, new: &Decision) -> anyhow::Result<()> {
+        let printed = print(new)?;
+        let text = self.edit(|it, block| if it == old { update(block, &printed) } else { block });
+        self.write(&text, self.all.iter().map(|it| if it == old { new } else { it }))
+    }
 
-        for line in self.text.split_inclusive('\n') {
-            if line.trim_start().starts_with(HEADER) {
-                is_replaced = decisions.next().is_some_and(goes);
-            }
-            if !is_replaced || line.trim_start().starts_with('#') {
-                text.push_str(line);
-            }
-        }
+    /// Writes the file without the decisions on a cause. All lines of comment stay.
+    pub(crate) fn remove(&self, cause: &Identity) -> anyhow::Result<()> {
+        let goes = |it: &Decision| it.cause.covers(cause);
+        let text = self.edit(|it, block| if goes(it) { keep_comments(&block) } else { block });
+        self.write(&text, self.all.iter().filter(|it| !goes(it)))
+    }
 
-        let added = toml::to_string(&File { decision: new.into_iter().cloned().collect() })?;
-        let parts = [text.trim_end(), if new.is_some() { &added } else { "" }];
-        let text = parts.join("\n\n").trim().to_owned() + "\n";
+    /// The text with each decision's block of lines replaced.
+    fn edit(&self, replace: impl Fn(&Decision, String) -> String) -> String {
+        let (mut text, blocks) = split_blocks(&self.text);
+        text.extend(self.all.iter().zip(blocks).map(|(it, block)| replace(it, block)));
+        text
+    }
 
-        let kept = self.all.iter().filter(|it| !goes(it));
-        let written = Decisions::parse(&self.path, text).ok();
-        let written = written.filter(|it| it.all.iter().eq(kept.chain(new)));
-        let written = written.with_context(|| {
+    /// Writes `text`, provided that it has just these decisions.
+    fn write<'a>(&self, text: &str, all: impl Iterator<Item = &'a Decision>) -> anyhow::Result<()> {
+        let written = Decisions::parse(&self.path, text.to_owned()).ok();
+        let written = written.filter(|it| it.all.iter().eq(all)).with_context(|| {
             format!(
-                "{} stays as it is, because not each of its decisions begins with a line {HEADER}",
+                "{} stays as it is: begin each of its decisions with a line {HEADER}, and give \
+                 each key one line",
                 self.path.display()
             )
         })?;
         Ok(write_atomically(&self.path, written.text.as_bytes())?)
     }
+}
+
+fn print(decision: &Decision) -> anyhow::Result<String> {
+    Ok(toml::to_string(&File { decision: vec![decision.clone()] })?)
 }
 
 #[cfg(test)]
@@ -151,21 +159,45 @@ mod tests {
         Decision { wont_fix: Some(format!("\"{shape}\" is hard")), cause, ..Decision::default() }
     }
 
-    #[test]
-    fn a_change_keeps_the_other_decisions_and_all_comments() {
+    /// The text of the file after a change of the one with this text.
+    fn edit(text: &str, change: impl Fn(&Decisions) -> anyhow::Result<()>) -> String {
         let folder = tempfile::tempdir().expect("a folder");
         let path = folder.path().join("decisions.toml");
-        let read = || std::fs::read_to_string(&path).expect("a file");
-        let change = |text: String, shape, new: Option<&Decision>| {
-            let decisions = Decisions::parse(&path, text).expect("decisions");
-            decisions.replace(&decide(shape).cause, new).expect("a file");
+
+        change(&Decisions::parse(&path, text.to_owned()).expect("decisions")).expect("a file");
+        std::fs::read_to_string(&path).expect("a file")
+    }
+
+    #[test]
+    fn a_removal_keeps_the_other_decisions_and_all_comments() {
+        let one = edit("# ours\n", |it| it.add(&decide("a")));
+        let two = edit(&(one + "# about b\n"), |it| it.add(&decide("b")));
+        let left = edit(&two.replace('\n', "\r\n"), |it| it.remove(&decide("a").cause));
+
+        assert!(left.starts_with("# ours\r\n\r\n# about b\r\n"), "{left}");
+        assert_eq!(Decisions::parse(Path::new(""), left).expect("decisions").all, [decide("b")]);
+    }
+
+    #[test]
+    fn a_second_mark_changes_a_decision_in_its_place() {
+        let one = edit("# about a\n", |it| it.add(&decide("a")));
+        let one = one.replace("hard'\n", "hard' # agreed\n") + "\n# about b";
+        let before = edit(&one, |it| it.add(&decide("b")));
+
+        let original = Original { title: "b".to_owned(), cause: decide("b").cause };
+        let new = Decision {
+            wont_fix: Some("no # time".to_owned()),
+            filed: Some("https://example.org/1".to_owned()),
+            same_as: Some(original),
+            ..decide("a")
         };
+        let after = edit(&before, |it| it.change(&decide("a"), &new));
 
-        change("# ours\n".to_owned(), "a", Some(&decide("a")));
-        change(read() + "# about b\n", "b", Some(&decide("b")));
-        change(read().replace('\n', "\r\n"), "a", None);
-
-        assert!(read().starts_with("# ours\r\n\r\n# about b\r\n"), "{}", read());
-        assert_eq!(Decisions::parse(&path, read()).expect("decisions").all, [decide("b")]);
+        assert!(after.starts_with("# about a\n\n[[decision]]\n"), "{after}");
+        assert!(after.contains("wont-fix = \"no # time\" # agreed\n"), "{after}");
+        assert!(
+            after.ends_with(&before[before.find("# about b").expect("a comment")..]),
+            "{after}"
+        );
     }
 }

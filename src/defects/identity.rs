@@ -4,21 +4,27 @@
 //! It joins less than a store does, which can run the solvers. In doubt two causes differ, because
 //! a known one must not hide a new one.
 
+mod clues;
+mod judged;
+
 use std::collections::BTreeSet;
 use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
+use self::clues::Match;
+pub(crate) use self::judged::read_build;
 use crate::defects::hunt::likeness::Likeness;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
-use crate::defects::oracle::correctness::name_solvers;
+use crate::defects::oracle::correctness::{FindingKind, name_solvers};
 use crate::defects::reports::CauseReport;
 use crate::defects::reports::names::without_paths;
 use crate::defects::shape::shape;
 use crate::defects::store::views::{REPORT_JSON, SCRIPT};
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
+use msf_smt::smtlib::script::Script;
 use msf_support::digest::half_of;
 use msf_support::markdown::code;
 use msf_support::order::Order;
@@ -42,7 +48,13 @@ pub(crate) struct Identity {
     /// The hash of the reduced script, up to names and literals.
     #[serde(skip_serializing_if = "Option::is_none")]
     shape: Option<String>,
+    /// The hash of a finding's script as it was found.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    original: Option<String>,
     pub(crate) operators: BTreeSet<String>,
+    /// Whether the operators are only what an unreduced script has.
+    #[serde(rename = "unreduced", skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_unreduced: bool,
     /// The function in which the target is stuck, or the signal of a crash.
     #[serde(skip_serializing_if = "Option::is_none")]
     place: Option<String>,
@@ -54,6 +66,12 @@ pub(crate) struct Identity {
     /// The option that undoes the change.
     #[serde(skip_serializing_if = "Option::is_none")]
     cure: Option<String>,
+    /// The name of the build in which it was judged; `None` of a wrapper script.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) build: Option<String>,
+    /// Whether the reference has it, and not the target.
+    #[serde(rename = "of-reference", skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_of_reference: bool,
 }
 
 impl Identity {
@@ -71,7 +89,6 @@ impl Identity {
         let cure = cause.diagnosis.as_ref().and_then(|it| it.undoing_cure());
         Identity {
             kind,
-            solvers: Vec::new(),
             shape,
             operators: cause.operators.clone(),
             // Without operators, a function would cover every other defect in it.
@@ -79,6 +96,7 @@ impl Identity {
             fault: chain.map(|it| format!("{} below {}", it.function, it.repeater)),
             changed_function: cause.changed_function.clone(),
             cure: cure.map(|it| it.argument.clone()),
+            ..Identity::default()
         }
     }
 
@@ -93,16 +111,33 @@ impl Identity {
         let mut identity = Identity {
             kind: finding.kind.family().name().to_owned(),
             solvers: name_solvers(&finding.solvers),
+            original: finding.original.clone(),
+            // Before format 9 nothing else told an unreduced finding, and histories count them apart.
+            is_unreduced: finding.size_note.is_some() && finding.original.is_some(),
             ..Identity::of_likeness(&finding.shape, finding.likeness.as_ref())
         };
-        // An unreduced script has so many operators that it would hide other crashes.
-        if finding.size_note.is_none() {
+        if finding.size_note.is_none() || identity.is_unreduced {
             identity.operators.extend(finding.operators.iter().cloned());
         }
         identity
     }
 
-    /// Of a finding of which only this is known, as in an `earlier.json` before format 8.
+    /// Of a script on which the solver with this label has failed, and which nobody has checked.
+    pub(crate) fn of_suspect(kind: FindingKind, solver: &String, script: &Script) -> Self {
+        Identity {
+            kind: kind.family().name().to_owned(),
+            solvers: name_solvers(std::slice::from_ref(solver)),
+            operators: script.telling_operators().into_iter().map(str::to_owned).collect(),
+            is_unreduced: true,
+            ..Identity::default()
+        }
+    }
+
+    #[must_use]
+    pub(crate) fn in_build(self, build: Option<&str>) -> Self {
+        Identity { build: build.map(str::to_owned), ..self }
+    }
+
     pub(crate) fn of_likeness(shape: &str, likeness: Option<&Likeness>) -> Self {
         let shape = Some(shape.to_owned()).filter(|it| !it.is_empty());
         let Some(likeness) = likeness else { return Identity { shape, ..Identity::default() } };
@@ -131,20 +166,27 @@ impl Identity {
         struct Record {
             defect: Option<Defect>,
             cause: Option<CauseReport>,
+            confirmed: Option<Confirmed>,
+        }
+        #[derive(Deserialize)]
+        struct Confirmed {
+            target: String,
         }
         let read = |name| read_json::<Record>(&folder.join(name)).ok().flatten();
 
         if let Some(finding) = read(FINDING_JSON).and_then(|it| it.defect) {
-            let identity = Identity::of_finding(&finding);
+            let identity = Identity::of_finding(&finding).judged_in(folder, &finding.solvers);
             let mut title = format!("{} of {}", finding.kind, identity.solvers.join(", "));
             let operators: Vec<String> = identity.operators.iter().map(|it| code(it)).collect();
             title.extend(operators.first().map(|_| format!(" on {}", operators.join(", "))));
             return Some((identity, Some(title)));
         }
 
-        let cause = read(REPORT_JSON).and_then(|it| it.cause);
+        let (cause, confirmed) = read(REPORT_JSON).map_or_default(|it| (it.cause, it.confirmed));
         let title = cause.as_ref().map(|it| without_paths(&it.headline(), &[]));
-        Some((Identity::of_defect_in(cause.as_ref(), folder)?, title))
+        let target = confirmed.map(|it| it.target);
+        let identity = Identity::of_defect_in(cause.as_ref(), folder)?;
+        Some((identity.judged_in(folder, target.as_slice()), title))
     }
 
     /// The same, with the kind as the title where no report names the cause.
@@ -158,48 +200,30 @@ impl Identity {
         [SLOW, GROWING].contains(&self.kind.as_str())
     }
 
-    /// The same cause in whichever solver.
-    pub(crate) fn without_solvers(self) -> Self {
-        Identity { solvers: Vec::new(), ..self }
+    /// Whether it is a finding about the program with this label, in whichever version.
+    pub(crate) fn is_about(&self, solver: &String) -> bool {
+        name_solvers(std::slice::from_ref(solver)).iter().all(|it| self.solvers.contains(it))
     }
 
-    /// Whether the same solvers fail in the same way, as far as both say.
-    pub(crate) fn has_kind_of(&self, other: &Identity) -> bool {
-        self.kind.is_empty()
-            || other.kind.is_empty()
-            || (self.kind == other.kind && self.solvers == other.solvers)
+    /// Whether lists show the two as one cause.
+    pub(crate) fn is_like(&self, other: &Identity) -> bool {
+        self.compare(other) >= Match::Probable
     }
 
-    /// The strongest evidence that both have decides.
+    /// Whether the two are one cause beyond doubt.
     pub(crate) fn is_same_as(&self, other: &Identity) -> bool {
-        let compare = |part: fn(&Identity) -> &Option<String>| {
-            Some(part(self).as_ref()? == part(other).as_ref()?)
-        };
-        // One change can make both a small script slow and a template.
-        if let Some(is_same) = compare(|it| &it.changed_function) {
-            return is_same;
-        }
-        if !self.has_kind_of(other) {
-            return false;
-        }
+        self.compare(other) == Match::Same
+    }
 
-        // Load can move a loop's repeating caller, but not a message.
-        if let Some(is_same) = compare(|it| &it.fault).filter(|_| self.kind != GROWING) {
-            return is_same;
-        }
-        if compare(|it| &it.shape) == Some(true) || compare(|it| &it.cure) == Some(true) {
-            return true;
-        }
+    /// Whether this known cause excuses a failure, provided that its build fails on that script.
+    pub(crate) fn may_cover(&self, failure: &Identity) -> bool {
+        (failure.is_of_reference || !self.is_of_reference) && self.is_like(failure)
+    }
 
-        let [ours, theirs] = [&self.operators, &other.operators];
-        let are_nested = ours.is_empty() == theirs.is_empty()
-            && (ours.is_subset(theirs) || theirs.is_subset(ours));
-        let are_equal = !ours.is_empty() && ours == theirs;
-        compare(|it| &it.fault).unwrap_or_else(|| match compare(|it| &it.place) {
-            // A signal says far less than a function.
-            Some(is_there) => is_there && if self.is_slow() { are_nested } else { are_equal },
-            None => are_equal,
-        })
+    /// Whether it does so without a run.
+    pub(crate) fn covers(&self, failure: &Identity) -> bool {
+        let has_one_build = self.build.is_some() && self.build == failure.build;
+        self.may_cover(failure) && (has_one_build || self.is_same_as(failure))
     }
 }
 
@@ -211,7 +235,7 @@ pub(crate) fn group_by_cause<T>(
     let mut groups: Vec<(Identity, Vec<T>)> = Vec::new();
     for item in items {
         let identity = identify(&item);
-        match groups.iter_mut().find(|(first, _)| first.is_same_as(&identity)) {
+        match groups.iter_mut().find(|(first, _)| first.is_like(&identity)) {
             Some((_, group)) => group.push(item),
             None => groups.push((identity, vec![item])),
         }
@@ -239,7 +263,7 @@ pub(crate) fn group_across_runs(defects: &[OfRun<'_>]) -> Vec<Vec<usize>> {
         let may_join =
             |&it: &usize| defects[it].run != defect.run && defects[it].target == defect.target;
         let is_same = |cause: &&mut Vec<usize>| {
-            cause.iter().all(may_join) && defects[cause[0]].identity.is_same_as(&defect.identity)
+            cause.iter().all(may_join) && defects[cause[0]].identity.is_like(&defect.identity)
         };
         match causes.iter_mut().find(is_same) {
             Some(cause) => cause.push(position),
@@ -258,22 +282,76 @@ pub(crate) fn group_across_runs(defects: &[OfRun<'_>]) -> Vec<Vec<usize>> {
 mod tests {
     use super::*;
 
-    fn is_same(one: &str, other: &str) -> bool {
+    fn is_like(one: &str, other: &str) -> bool {
         let [one, other] = [one, other].map(|it| {
             let text = format!("kind = 'slow'\n{}", it.replace(';', "\n"));
             toml::from_str::<Identity>(&text).expect("an identity")
         });
-        assert_eq!(one.is_same_as(&other), other.is_same_as(&one));
-        one.is_same_as(&other)
+        assert_eq!(one.is_like(&other), other.is_like(&one));
+        one.is_like(&other)
+    }
+
+    fn read(keys: &str) -> Identity {
+        toml::from_str(&keys.replace(';', "\n")).expect("an identity")
+    }
+
+    #[test]
+    fn without_a_run_two_clues_must_agree_and_only_the_shape_may_differ() {
+        let known = read("kind = 'crash'; fault = 'm'; operators = ['div']; shape = '1'");
+
+        assert!(
+            known.covers(&read("kind = 'crash'; fault = 'm'; operators = ['div']; shape = '2'"))
+        );
+        let other = read("kind = 'crash'; fault = 'm'; operators = ['mod']; shape = '2'");
+        assert!(known.may_cover(&other) && !known.covers(&other));
+
+        let changed = |rest| read(&format!("kind = 'slow'; changed-function = 'f'; {rest}"));
+        assert!(!changed("place = 'a'").covers(&changed("place = 'b'")));
+    }
+
+    #[test]
+    fn a_probable_cause_covers_the_failures_of_its_own_build() {
+        let crash = |operator, build| {
+            read(&format!("kind = 'crash'; fault = 'm'; operators = ['{operator}']"))
+                .in_build(build)
+        };
+
+        assert!(crash("div", Some("a")).covers(&crash("mod", Some("a"))));
+        assert!(!crash("div", Some("a")).covers(&crash("mod", Some("b"))));
+        assert!(!crash("div", None).covers(&crash("mod", None)));
+    }
+
+    #[test]
+    fn an_unreduced_script_is_told_by_its_original_and_not_by_its_kind() {
+        let unreduced = |original, operator| {
+            read(&format!(
+                "kind = 'crash'; place = 'signal 11'; unreduced = true; original = '{original}'; \
+                 operators = ['+', '{operator}']"
+            ))
+        };
+        let reduced = read("kind = 'crash'; place = 'signal 11'; operators = ['div']");
+
+        assert!(unreduced(1, "div").covers(&unreduced(1, "div")));
+        assert!(!unreduced(1, "div").may_cover(&unreduced(2, "div")));
+        assert!(reduced.may_cover(&unreduced(1, "div")) && !reduced.covers(&unreduced(1, "div")));
+        assert!(!reduced.may_cover(&unreduced(1, "mod")));
+    }
+
+    #[test]
+    fn a_fault_of_the_reference_covers_none_of_the_target() {
+        let of_target = read("kind = 'crash'; fault = 'm'; operators = ['div']");
+        let of_reference = Identity { is_of_reference: true, ..of_target.clone() };
+
+        assert!(of_reference.covers(&of_reference) && !of_reference.may_cover(&of_target));
     }
 
     #[test]
     fn a_function_alone_does_not_make_two_causes_one() {
         let at = "place = 'f'; operators = ['str.at']";
-        assert!(is_same(at, "place = 'f'; operators = ['str.at', 'div']"));
-        assert!(!is_same(at, "place = 'f'; operators = ['div']"));
-        assert!(!is_same(at, "place = 'f'"));
-        assert!(!is_same(at, "place = 'g'; operators = ['str.at']"));
+        assert!(is_like(at, "place = 'f'; operators = ['str.at', 'div']"));
+        assert!(!is_like(at, "place = 'f'; operators = ['div']"));
+        assert!(!is_like(at, "place = 'f'"));
+        assert!(!is_like(at, "place = 'g'; operators = ['str.at']"));
     }
 
     #[test]
@@ -289,9 +367,9 @@ mod tests {
             };
 
             let known = crash("/home/me@corp/cvc5@1.5.0", &["+"]);
-            assert!(known.is_same_as(&crash("cvc5@1.3.2", &["+"])), "{known:?}");
-            assert!(!known.is_same_as(&crash("cvc5", &["+", "div"])));
-            assert!(!crash("cvc5", &[]).is_same_as(&crash("cvc5", &[])));
+            assert!(known.is_like(&crash("cvc5@1.3.2", &["+"])), "{known:?}");
+            assert!(!known.is_like(&crash("cvc5", &["+", "div"])));
+            assert!(!crash("cvc5", &[]).is_like(&crash("cvc5", &[])));
         }
     }
 
@@ -309,24 +387,24 @@ mod tests {
 
     #[test]
     fn a_loop_or_a_message_decides_whatever_the_operators_are() {
-        assert!(is_same("fault = 'a'; operators = ['div']", "fault = 'a'; operators = ['mod']"));
-        assert!(!is_same("fault = 'a'; operators = ['div']", "fault = 'b'; operators = ['div']"));
+        assert!(is_like("fault = 'a'; operators = ['div']", "fault = 'a'; operators = ['mod']"));
+        assert!(!is_like("fault = 'a'; operators = ['div']", "fault = 'b'; operators = ['div']"));
     }
 
     #[test]
     fn another_changed_function_is_another_cause_even_of_the_same_script() {
-        assert!(is_same("shape = '1'; changed-function = 'a'", "shape = '1'"));
-        assert!(!is_same(
+        assert!(is_like("shape = '1'; changed-function = 'a'", "shape = '1'"));
+        assert!(!is_like(
             "shape = '1'; changed-function = 'a'",
             "shape = '1'; changed-function = 'b'"
         ));
-        assert!(!is_same("", ""), "nothing is known of either");
+        assert!(!is_like("", ""), "nothing is known of either");
 
         let [slow, growing] = [SLOW, GROWING].map(|kind| Identity {
             kind: kind.to_owned(),
             changed_function: Some("a".to_owned()),
             ..Identity::default()
         });
-        assert!(slow.is_same_as(&growing));
+        assert!(slow.is_like(&growing));
     }
 }

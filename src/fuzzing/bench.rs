@@ -266,6 +266,7 @@ impl Bench {
             target,
             references,
             limits: screening.limits,
+            whole_limit: self.limit(),
             has_versions: screening.unknown_counts,
             comparing,
             reads_counters,

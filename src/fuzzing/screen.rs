@@ -37,7 +37,7 @@ use crate::defects::oracle::prover::Question;
 use crate::defects::oracle::references::References;
 use crate::defects::oracle::suspicion::Suspicion;
 use msf_solvers::evaluate::behaviour::Behaviour;
-use msf_solvers::evaluate::evaluation::{BredScript, Observation, Screened, Timed};
+use msf_solvers::evaluate::evaluation::{BredScript, Observation, Origin, Screened, Timed};
 use msf_solvers::evaluate::runtime::is_valid;
 use msf_solvers::evaluate::written::text_for;
 use msf_solvers::evaluate::{EvaluateError, Observe, Observed};
@@ -45,6 +45,8 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::{Breakpoints, Interrupt, Pause};
 
+/// How the names begin of the seeds that earlier runs pass on. A user's seed has no slash.
+pub(crate) const INHERITED: &str = "earlier/";
 /// The references are asked about one of so many `unsat` answers. Between versions of one solver,
 /// that also holds for `sat` answers whose model our evaluator has not confirmed.
 const SAMPLED_ONE_IN: u128 = 16;
@@ -73,6 +75,8 @@ pub(crate) struct Screener<'a> {
     /// The form of the references that screens.
     pub(crate) references: &'a References,
     pub(crate) limits: ScreeningLimits,
+    /// The run's own limit, which a user's seed gets.
+    pub(crate) whole_limit: Duration,
     /// Whether the reference is another version of the target. It is then asked where the target
     /// gives up.
     pub(crate) has_versions: bool,
@@ -139,10 +143,11 @@ impl Screener<'_> {
             !is_known && is_answered(Some(referred.get_or_init(refer)))
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
+        let is_seed = is_users_seed(bred);
         let step = target::Step {
-            limit: last,
-            most_work: last_work,
-            pause: Some(pause),
+            limit: if is_seed { self.whole_limit } else { last },
+            most_work: last_work.filter(|_| !is_seed),
+            pause: (!is_seed).then_some(pause),
             counts: self.reads_counters,
             breakpoints: None,
             is_sampled: true,
@@ -183,7 +188,7 @@ impl Screener<'_> {
         // All of generation 0, so that a reference which refuses everything is noticed.
         let wants_reference = match run.timed.answer {
             Answer::Timeout | Answer::MemoryOut => !is_known,
-            _ if bred.generation == 0 => true,
+            _ if bred.generation == 0 || is_seed => true,
             Answer::Unknown(_) => self.has_versions && !is_known,
             _ if is_open => false,
             // Two versions of a solver share most wrong answers.
@@ -337,11 +342,19 @@ impl Screener<'_> {
         let [all, wasted] =
             [&self.account.all, &self.account.wasted].map(|time| time.load(Ordering::Relaxed));
         match () {
-            () if bred.generation == 0 || wasted <= all / WASTE_ONE_IN => long,
+            () if bred.generation == 0 || is_users_seed(bred) || wasted <= all / WASTE_ONE_IN => {
+                long
+            }
             () if bred.script.tokens() <= SMALL_TOKENS => long.min(2 * short),
             () => short,
         }
     }
+}
+
+/// Whether the user has named this script. A crash or a wrong answer may come late, so it is not
+/// screened.
+pub(crate) fn is_users_seed(bred: &BredScript) -> bool {
+    matches!(&bred.origin, Origin::Seed(name) if !name.starts_with(INHERITED))
 }
 
 fn is_answered(referred: Option<&Result<Referred, EvaluateError>>) -> bool {

@@ -10,8 +10,10 @@ use super::causes::of_run;
 use super::study::{Run, Study};
 use crate::defects::decisions::{Decision, Decisions};
 use crate::defects::guard::recheck::KnownDefect;
-use crate::defects::identity::{Identity, group_by_cause};
+use crate::defects::hunt::outcome::Defect;
+use crate::defects::identity::Identity;
 use crate::defects::results::name_of;
+use crate::fuzzing::record::read_summary;
 use msf_support::order::Order;
 use msf_support::storage::{names, read_json};
 
@@ -38,6 +40,8 @@ pub(crate) struct Sighting<'a> {
     pub(super) title: String,
     pub(crate) folder: PathBuf,
     identity: Identity,
+    /// Whether its night has told it from the known causes by a run.
+    is_news: bool,
 }
 
 impl<'a> Cause<'a> {
@@ -51,8 +55,7 @@ impl<'a> History<'a> {
         let mut nights: Vec<&Run> = study.runs().collect();
         nights.order_by_key(|it| it.environment.as_ref().map(|it| it.started_at));
 
-        let sightings = nights.iter().flat_map(|night| list_sightings(night));
-        let groups = group_by_cause(sightings, |it| it.identity.clone());
+        let groups = group(nights.iter().flat_map(|night| list_sightings(night)));
         let mut causes: Vec<Cause<'_>> = (1..)
             .zip(groups)
             .map(|(number, sightings)| Cause { number, sightings, fixed: None, decision: None })
@@ -91,6 +94,25 @@ impl Cause<'_> {
     }
 }
 
+/// Groups the sightings with the first of their cause. What a later night has reported as new joins
+/// only a cause that is the same beyond doubt.
+fn group<'a>(sightings: impl Iterator<Item = Sighting<'a>>) -> Vec<Vec<Sighting<'a>>> {
+    let mut groups: Vec<Vec<Sighting<'a>>> = Vec::new();
+    for sighting in sightings {
+        let is_its_cause = |first: &Sighting<'_>| {
+            let is_apart = sighting.is_news && first.night.root != sighting.night.root;
+            first.identity.is_like(&sighting.identity)
+                && (!is_apart || first.identity.covers(&sighting.identity))
+        };
+
+        match groups.iter_mut().find(|it| is_its_cause(&it[0])) {
+            Some(group) => group.push(sighting),
+            None => groups.push(vec![sighting]),
+        }
+    }
+    groups
+}
+
 fn list_sightings(night: &Run) -> Vec<Sighting<'_>> {
     let mut defects = of_run(night);
     defects.order_by_key(|it| it.number);
@@ -98,18 +120,17 @@ fn list_sightings(night: &Run) -> Vec<Sighting<'_>> {
 
     let solvers = [night.config.target.clone(), night.config.reference.clone()];
     let findings = night.findings.iter().flatten();
-    let findings = findings.filter(|it| it.accuses_one_of(&solvers) && !it.unfinished);
+    // An unfinished finding of a night from before format 9 has never had a number.
+    let has_number = |it: &Defect| !it.unfinished || it.original.is_some();
+    let findings = findings.filter(|it| it.accuses_one_of(&solvers) && has_number(it));
     let findings = findings.map(|it| ("finding", it.folder(&night.root.join(names::HUNT))));
 
+    let summary = read_summary(&night.root).ok().flatten();
+    let reported = summary.and_then(|it| it.aftermath.reported).unwrap_or_default();
     let sight = |(what, folder): (&str, PathBuf)| {
         let (identity, title) = Identity::read_titled(&folder)?;
-        Some(Sighting {
-            night,
-            name: format!("{what} {}", name_of(&folder)),
-            title,
-            folder,
-            identity,
-        })
+        let name = format!("{what} {}", name_of(&folder));
+        Some(Sighting { night, is_news: reported.contains(&name), name, title, folder, identity })
     };
     defects.chain(findings).filter_map(sight).collect()
 }
@@ -118,9 +139,10 @@ fn list_sightings(night: &Run) -> Vec<Sighting<'_>> {
 fn join_duplicates(causes: &mut Vec<Cause<'_>>, decisions: &Decisions) {
     for position in (0..causes.len()).rev() {
         let original = decisions.find_original(&causes[position].first().identity);
-        let other = causes.iter().position(|it| it.first().identity.is_same_as(original));
+        let is_marked = *original != causes[position].first().identity;
+        let other = causes.iter().position(|it| it.first().identity.is_like(original));
 
-        if let Some(other) = other.filter(|&it| it != position) {
+        if let Some(other) = other.filter(|&it| is_marked && it != position) {
             let sightings = std::mem::take(&mut causes[position].sightings);
             causes[other].sightings.extend(sightings);
             causes.remove(position);

@@ -89,7 +89,7 @@ fn a_run_says_what_it_has_reached_and_resumes_and_replays_exactly() {
     );
     let seeds = rows(&folder, "next/evaluations.csv")
         .into_iter()
-        .filter(|it| it["seed_file"].starts_with("corpus-"));
+        .filter(|it| it["seed_file"].starts_with("earlier/corpus-"));
     assert!(seeds.count() > 10 && counts(&folder, "next", "blocks")[0] > blocks[0]);
 }
 

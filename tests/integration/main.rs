@@ -23,6 +23,7 @@ mod decisions;
 mod distinct_smoke;
 mod document;
 mod evaluate_real;
+mod excuses;
 mod experiment_interrupted;
 mod experiment_task;
 mod explain_real;

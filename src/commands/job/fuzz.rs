@@ -55,11 +55,10 @@ impl Fuzzed {
     pub(crate) fn sum_up(&self, only_regressions: bool) -> Gate {
         let has_found =
             if only_regressions { self.failures.regressions > 0 } else { self.failures.all > 0 };
-        let has_unchecked_fault = self.failures.has_unchecked_fault;
 
         Gate {
             has_found,
-            ..job_summary::sum_up_search(&self.root, &self.summary, has_unchecked_fault)
+            ..job_summary::sum_up_search(&self.root, &self.summary, &self.failures.doubts)
         }
     }
 }

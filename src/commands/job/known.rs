@@ -5,27 +5,46 @@ use std::path::Path;
 
 use super::input::parsed;
 use super::patterns::KnownFile;
-use super::recorded::read_store;
+use super::recorded::{read_standing, read_store};
 use crate::defects::reports::growth::PROGRAM;
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
-use crate::defects::store::import::Scope;
+use crate::defects::store::import::{Scope, Standing};
 use crate::defects::store::views::SCRIPT;
 use crate::defects::store::{Store, import};
 use msf_support::storage::names::REDUCED;
 
-/// Adds what is known at a path to a store.
-pub(super) fn add_known(store: &mut Store, path: &Path, scope: Scope) -> anyhow::Result<()> {
+/// Adds what is known at a path to the store of a run or triage whose target is this `build`.
+pub(super) fn add_known(
+    store: &mut Store,
+    path: &Path,
+    scope: Scope,
+    build: Option<&str>,
+) -> anyhow::Result<()> {
     let path = whole_record(path);
-    if path.is_dir() { add_parts(store, &parts_at(path)?, scope) } else { add_file(store, path) }
+    if path.is_dir() {
+        add_parts(store, &parts_at(path)?, scope, build)
+    } else {
+        add_file(store, path)
+    }
 }
 
-fn add_parts(store: &mut Store, parts: &[Part], scope: Scope) -> anyhow::Result<()> {
+fn add_parts(
+    store: &mut Store,
+    parts: &[Part],
+    scope: Scope,
+    build: Option<&str>,
+) -> anyhow::Result<()> {
     for part @ Part { kind, path } in parts {
         match kind {
             PathKind::Run => {
-                import::as_known(store, &read_store(path)?, path, scope);
+                let standing = read_standing(path, build)?;
+                import::as_known(store, &read_store(path)?, path, scope, &standing);
+
+                // A triage with a store of its own has its own numbers, and may have another build.
+                let standing = Standing { build: None, reported: None, ..standing };
                 for triage in part.triages()? {
-                    Store::read(&triage)?.inspect(|it| import::as_known(store, it, path, scope));
+                    let other = Store::read(&triage)?;
+                    other.inspect(|it| import::as_known(store, it, path, scope, &standing));
                 }
             }
             // A hunt's scripts are not slow.
@@ -34,8 +53,8 @@ fn add_parts(store: &mut Store, parts: &[Part], scope: Scope) -> anyhow::Result<
             PathKind::File if path.ends_with(SCRIPT) && path.with_file_name(REDUCED).exists() => {}
             PathKind::File => add_file(store, path)?,
             _ => match Store::read(path)? {
-                Some(other) => import::as_known(store, &other, path, scope),
-                None => add_parts(store, &part.contents()?, scope)?,
+                Some(other) => import::as_known(store, &other, path, scope, &Standing::default()),
+                None => add_parts(store, &part.contents()?, scope, build)?,
             },
         }
     }

@@ -85,15 +85,23 @@ impl Mark {
             defect.display()
         );
 
-        // An earlier decision must go on excusing all that it did.
-        let mut decision =
-            earlier.unwrap_or(Decision { title, cause: cause.clone(), ..Decision::default() });
+        // A decision excuses what its own build fails on, so one on another build stays beside this.
+        let old =
+            earlier.as_ref().filter(|it| cause.build.is_none() || it.cause.build == cause.build);
+        let mut decision = match old {
+            Some(old) => old.clone(),
+            None => Decision { title, cause: cause.clone(), ..earlier.clone().unwrap_or_default() },
+        };
         decision.wont_fix =
             self.wont_fix.as_ref().map(|it| it.replace(['\r', '\n'], " ")).or(decision.wont_fix);
         decision.filed = self.filed.clone().or(decision.filed);
         decision.same_as = self.find_original(path, &cause, &decisions)?.or(decision.same_as);
 
-        decisions.replace(&cause, (!self.undo).then_some(&decision))?;
+        match old {
+            _ if self.undo => decisions.remove(&cause),
+            Some(old) => decisions.change(old, &decision),
+            None => decisions.add(&decision),
+        }?;
         let verb = if self.undo { "removed from" } else { "recorded in" };
         Ok(writeln!(output, "{}: {decision}\n{verb} {}", decision.title, file.display())?)
     }
@@ -129,7 +137,7 @@ fn find_defect(path: &Path, number: Option<&str>) -> anyhow::Result<PathBuf> {
 
     let found = match PathKind::of(path) {
         PathKind::Folder => {
-            let study = Study::read_runs(&[path.to_owned()])?;
+            let study = Study::read_defects(path)?;
             ensure!(
                 !study.runs().any(|it| RunDirectory::is_in_use(&it.root)),
                 "the numbers of {} may change while a night is running: name the defect's folder",
@@ -141,14 +149,17 @@ fn find_defect(path: &Path, number: Option<&str>) -> anyhow::Result<PathBuf> {
             history.causes.iter().find(|it| it.number == number).map(|it| it.first().folder.clone())
         }
         PathKind::Run | PathKind::Triage | PathKind::Hunt => {
-            let parts = parts_at(path)?[0].contents()?;
+            // A finding's number counts where no defect has it.
+            let result = &parts_at(path)?[0];
+            let mut parts = result.contents()?;
+            for hunt in result.hunt()? {
+                parts.extend(hunt.contents()?);
+            }
             parts.into_iter().map(|it| it.path).find(|it| name_of(it).parse() == Ok(number))
         }
         _ => bail!("{} is no run, triage, hunt or folder of nights", path.display()),
     };
-    found.with_context(|| {
-        format!("{} has no defect {number:03}; for a finding, name its folder", path.display())
-    })
+    found.with_context(|| format!("{} has no defect or finding {number:03}", path.display()))
 }
 
 fn identify(folder: &Path) -> anyhow::Result<(Identity, String)> {

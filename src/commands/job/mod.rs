@@ -7,6 +7,7 @@ pub(crate) mod decisions;
 pub(crate) mod destination;
 pub(crate) mod eval;
 pub(crate) mod evaluate;
+mod excuses;
 pub(crate) mod experiment;
 pub(crate) mod explain;
 pub(crate) mod fuzz;

@@ -10,14 +10,14 @@ use anyhow::{Context, ensure};
 use super::input::{parsed, read, read_script};
 use crate::defects::known::{self, Pattern};
 use crate::defects::reports::growth::PROGRAM;
-use crate::defects::results::{PathKind, home_of, list, scripts_at, whole_record};
+use crate::defects::results::{PathKind, home_of, list, name_of, scripts_at, whole_record};
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::{CLUSTERS, ISSUE, REPORT_JSON, SCRIPT};
 use crate::fuzzing::record::Lesson;
 use msf_smt::smtlib::script::Script;
 use msf_support::stderr::say;
-use msf_support::storage::names::{DEFECTS, PATTERN, REDUCED};
-use msf_support::storage::read_json;
+use msf_support::storage::names::{DEFECTS, LOCK, PATTERN, REDUCED};
+use msf_support::storage::{read_json, version};
 
 /// What a file that is named as known holds.
 pub(super) enum KnownFile {
@@ -107,7 +107,7 @@ pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
     let below = list(path)?;
     let has_results = is_result(path);
     // A nightly job's folder is empty at first, and its runs may have no defects.
-    let is_for_runs = below.is_empty() || below.iter().any(|it| is_result(it));
+    let is_for_runs = below.iter().all(|it| is_blank(it)) || below.iter().any(|it| is_result(it));
     ensure!(
         has_results || is_for_runs || !files.is_empty(),
         "{} has no run, triage, pattern or script in it",
@@ -141,6 +141,15 @@ pub(super) fn known_at(path: &Path, scope: Scope) -> anyhow::Result<KnownAt> {
     }
     known.patterns.extend(whole_scripts(&unreduced)?);
     Ok(known)
+}
+
+/// Whether it is a hidden file such as `.gitkeep`, or a run that failed before it had begun.
+fn is_blank(path: &Path) -> bool {
+    let is_hidden = |path: &Path| name_of(path).starts_with('.');
+    let is_ours = |it: &PathBuf| it.file_name().is_some_and(version::is_own) || it.ends_with(LOCK);
+
+    is_hidden(path)
+        || list(path).is_ok_and(|all| all.iter().any(is_ours) || all.iter().all(|it| is_hidden(it)))
 }
 
 fn is_result(folder: &Path) -> bool {

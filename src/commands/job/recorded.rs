@@ -6,14 +6,24 @@ use std::path::Path;
 
 use anyhow::Context;
 
+use crate::defects::identity::read_build;
+use crate::defects::results::has_store;
 use crate::defects::store::Store;
+use crate::defects::store::import::Standing;
 use crate::fuzzing::config::{RunConfig, RunOptions};
 use crate::fuzzing::record::format::{Environment, SolverRecord};
-use crate::fuzzing::record::read_environment;
+use crate::fuzzing::record::{read_environment, read_summary};
 use crate::migrations::{self, config_of_run};
 use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::profile::{SolverSpec, Source, Version};
+use msf_solvers::solver::provision::{Cache, find, known_profiles, name_build};
 use msf_support::stderr::say;
 use msf_support::storage::{RecordError, names, version};
+
+/// A run as a CI job shows it.
+pub(crate) const JOB_SUMMARY: &str = "summary.md";
+/// The first release whose `summary.json` lists what a run has reported.
+const FIRST_WITH_LIST: &str = "0.8.0";
 
 /// The configuration and the environment of an earlier run.
 pub(crate) fn recorded(root: &Path) -> anyhow::Result<(RunConfig, Environment)> {
@@ -66,7 +76,7 @@ pub(crate) fn check_same(
         now.name,
         now.version
     );
-    if before.modified_at.is_some() && before.modified_at != now.modified_at {
+    if is_rebuilt(solver, before) {
         say!(
             "warning: the {role}, {}, has changed since the run began: the results may mix two \
              builds",
@@ -86,5 +96,55 @@ pub(crate) fn record(solver: &Solver) -> SolverRecord {
         executable: solver.executable.display().to_string(),
         arguments,
         modified_at: solver.executable.metadata().ok().map(|file| file.mtime()),
+        build: solver.profile.instrumented.is_none().then(|| name_build(solver)).flatten(),
     }
+}
+
+/// Whether a solver is another build than the recorded one. Without a digest, the time of its file
+/// tells.
+fn is_rebuilt(solver: &Solver, before: &SolverRecord) -> bool {
+    let now = record(solver);
+    let is_users = matches!(solver.profile.source, Source::Path { .. });
+
+    match before.build {
+        Some(_) => before.build != now.build,
+        None => is_users && before.modified_at.is_some() && before.modified_at != now.modified_at,
+    }
+}
+
+/// The target and the reference of a run, or why they are no longer those that it began with.
+pub(crate) fn find_unchanged(
+    root: &Path,
+    profiles: Option<&Path>,
+) -> anyhow::Result<Result<[Solver; 2], String>> {
+    let (config, environment) = recorded(root)?;
+    let cache = Cache::locate()?;
+    let profiles = known_profiles(profiles, &cache)?;
+
+    let look_up = |named: &str, role: &str| {
+        let solver = SolverSpec::parse(named).ok().and_then(|it| find(&it, &profiles, &cache).ok());
+        let before = environment.solvers.get(role);
+        solver
+            .filter(|it| !before.is_some_and(|before| is_rebuilt(it, before)))
+            .ok_or_else(|| format!("the {role}, {named}, has changed since the run began"))
+    };
+    let target = look_up(&config.target, "target");
+    Ok(target.and_then(|target| Ok([target, look_up(&config.reference, "reference")?])))
+}
+
+/// How far a run with the target `build` can rely on the run in `root`.
+pub(crate) fn read_standing(root: &Path, build: Option<&str>) -> anyhow::Result<Standing> {
+    let listed = read_summary(root)?.and_then(|it| it.aftermath.reported);
+
+    // Earlier releases list nothing. Formats 1 and 2 have neither a store nor a `summary.md`.
+    let version = read_environment(root)?.version.parse::<Version>();
+    let is_old = version.is_ok_and(|it| FIRST_WITH_LIST.parse().is_ok_and(|first| it < first));
+    let has_reported_all = is_old && (root.join(JOB_SUMMARY).is_file() || !has_store(root));
+
+    let judged_in = read_build(root);
+    Ok(Standing {
+        is_other_build: build.is_none() || judged_in.as_deref() != build,
+        build: judged_in,
+        reported: listed.or_else(|| (!has_reported_all).then(Vec::new)),
+    })
 }

@@ -16,11 +16,13 @@ use std::time::{Duration, Instant};
 use self::findings::{Hunts, link_findings, list_own};
 use self::gather::Runs;
 use crate::commands::gate::{Gate, describe_gap};
-use crate::commands::job::decisions::in_force;
-use crate::commands::job::fuzz::aftermath::recount;
+use crate::commands::job::excuses::{Excuses, Hearings};
+use crate::commands::job::fuzz::aftermath::update_summary;
 use crate::commands::job::fuzz::earlier::Earlier;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
+use crate::defects::builds::Harm;
+use crate::defects::excuse::{Failure, Trial};
 use crate::defects::hunt::outcome::Outcome;
 use crate::defects::identity::Identity;
 use crate::defects::oracle::judge::{Judge, RunLog};
@@ -34,7 +36,6 @@ use crate::defects::store::{
 };
 use crate::experiments::ExperimentFolder;
 use crate::fuzzing::config::RunConfig;
-use crate::fuzzing::record::read_summary;
 use crate::migrations;
 use crate::report;
 use msf_solvers::solver::process::Interrupt;
@@ -183,10 +184,9 @@ pub(crate) fn listed(request: &TriageRequest, interrupt: &Interrupt) -> anyhow::
     let run = run.map(|root| RunDirectory::open(&root)).transpose()?;
     let mut folders = run.as_ref().map(|run| RunFolders::new(run.root()));
     let (list, _) = triaged(request, folders.as_mut(), interrupt, &Given::default())?;
-    if let Some(run) = run
-        && let Some(mut summary) = read_summary(run.root())?
-    {
-        recount(&run, &mut summary, folders.and_then(|it| it.tally()))?;
+    if let Some(run) = run {
+        let tally = folders.and_then(|it| it.tally());
+        update_summary(&run, tally, request.profiles.as_deref(), interrupt)?;
     }
     Ok(list)
 }
@@ -226,7 +226,7 @@ pub(super) fn triaged(
                 .with_judge(Judge::new(&reading).with_log(&*given.log));
         let runs = Runs::among_inputs(args);
         let known = Earlier::at(&args.known, Scope::Unrefuted)?;
-        let hunts = Hunts::merge(&runs.merged(), &known)?;
+        let hunts = Hunts::merge(&runs.merged(), &known, interrupt)?;
         let read_inputs = |probable| {
             let inputs = gather::inputs(args, &runs, given, &reader, probable)?;
             if hunts.findings.is_empty() && given.suspects.is_empty() {
@@ -274,7 +274,7 @@ pub(super) fn triaged(
         let of_findings = || run.as_ref().map_or(&*args.out, |it| it.root()).join(names::HUNT);
         let findings = HuntFolder::new(given.findings.clone().unwrap_or_else(of_findings));
         let mut triaging =
-            Triaging { args, run, session: &session, probable, hunts, findings, known };
+            Triaging { args, run, session: &session, probable, hunts, findings, known, interrupt };
         triaging.advance_all(&mut store, goal, budget, given, halt)?;
         if !lists {
             return Ok((List::of(&store, None), store.sum_up_answers()));
@@ -365,6 +365,8 @@ struct Triaging<'a> {
     findings: HuntFolder,
     /// It has the findings of `--known`.
     known: Earlier,
+    /// A budget does not stop the runs that decide on an excuse.
+    interrupt: &'a Interrupt,
 }
 
 impl Triaging<'_> {
@@ -427,14 +429,31 @@ impl Triaging<'_> {
         let mut list = List::of(store, stopped);
         list.taken_over = taken_over.min(list.confirmed());
         self.findings.update(store)?;
-        list.findings =
-            [list_own(store, &self.findings.path, &self.known), self.hunts.findings.clone()]
-                .concat();
+        let builds = &self.session.builds;
+        let limit = self.args.confirm_limit.unwrap_or(self.args.limit);
+        let trial = Trial { builds: Some(builds), limit, interrupt: self.interrupt };
+        let excuses = Excuses { earlier: &self.known, trial };
+        let hearings = Hearings {
+            folder: &self.findings.path,
+            store: Some(store),
+            target: &store.setting().conditions.target,
+            build: builds.name_own(),
+        };
+
+        list.findings = [list_own(store, hearings, excuses), self.hunts.findings.clone()].concat();
         link_findings(&mut list.findings, &self.args.out);
 
-        for defect in list.defects.iter().filter(|_| !in_force().all().is_empty()) {
-            let decision =
-                in_force().find(&Identity::of_defect(Some(&defect.cause), &defect.script));
+        for defect in &list.defects {
+            let identity = Identity::of_defect(Some(&defect.cause), &defect.script);
+            let read = || {
+                Some(vec![(
+                    PathBuf::new(),
+                    store.entries()[*defect.ids.first()?].failing().into_owned(),
+                )])
+            };
+            let failure = Failure::new(identity.in_build(hearings.build), Harm::Slow, read);
+
+            let decision = excuses.find_decision(&failure);
             list.marked.extend(decision.map(|it| (defect.number, it.to_string())));
         }
         list.unchecked_suspects = self.hunts.unchecked_suspects;

@@ -1,20 +1,24 @@
 //! Which defects of earlier runs are fixed now, and which fail again.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use super::test::{self, Test};
 use crate::defects::identity::Identity;
 use crate::defects::oracle::prover::{Prover, Question};
+use crate::defects::oracle::references::as_read;
 use crate::defects::reports::Doubt;
-use crate::defects::store::{Dismissal, Entry, Fact, Origin, Session, Signature, Store};
+use crate::defects::store::{Dismissal, Entry, Fact, Origin, Session, Signature, Store, Stored};
+use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own, and is stored")]
 pub(crate) struct KnownDefect {
     pub(crate) cause: String,
-    /// Whether the target answers all its examples now, and does not contradict the reference.
+    /// Whether the target answers its reported script now, and does not contradict the reference.
     pub(crate) fixed: bool,
     /// Whether it was fixed in the run before, and fails again.
     #[serde(default)]
@@ -35,12 +39,69 @@ pub(crate) struct KnownDefect {
     /// By which a decision finds it, also when its run is deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) identity: Option<Identity>,
+    /// Whether any run has found it fixed. That ends a decision on it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) was_ever_fixed: bool,
+    /// Whether it is a finding that has failed no night, and so hides no regression.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) was_no_regression: bool,
+    /// A finding is tried by this, also when its run is deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) test: Option<FindingTest>,
+}
+
+/// The script of a finding, and the right answer to each query where that is known.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct FindingTest {
+    script: Stored,
+    expected: Vec<Option<Answer>>,
+    limit: Duration,
+}
+
+impl From<Test> for FindingTest {
+    fn from(Test { script, expected, limit, .. }: Test) -> Self {
+        FindingTest { script: Stored(script), expected, limit }
+    }
 }
 
 impl KnownDefect {
     /// Whether it has returned, and that is a regression.
     pub(crate) fn has_regressed(&self) -> bool {
-        self.returned && !self.by_luck && self.doubt.is_none()
+        self.returned && !self.by_luck && self.doubt.is_none() && !self.was_no_regression
+    }
+
+    pub(crate) fn is_finding(&self) -> bool {
+        self.identity.as_ref().is_some_and(|it| !it.is_slow())
+    }
+
+    /// Tries a finding on the target. One that cannot be tried keeps its state.
+    pub(crate) fn recheck_finding(
+        &mut self,
+        session: &Session,
+        interrupt: &Interrupt,
+    ) -> anyhow::Result<()> {
+        let was_fixed = self.fixed;
+        self.returned = false;
+        self.script.clear();
+        self.checks += 1;
+        let Some(FindingTest { script, expected, limit }) = self.test.clone() else {
+            return Ok(());
+        };
+
+        let limit = limit.max(session.limit());
+        let test =
+            Test { script: script.0, expected, limit, checks_model: true, ..Test::default() };
+        let tested = test.run(&session.target, interrupt)?;
+        if tested.outcome != test::Outcome::Error {
+            self.fixed = !tested.is_wrong;
+        }
+
+        self.was_ever_fixed |= was_fixed || self.fixed;
+        self.returned = was_fixed && !self.fixed;
+        if self.returned {
+            self.script = as_read(&test.script, &session.target).text;
+        }
+        Ok(())
     }
 }
 
@@ -60,7 +121,11 @@ pub(crate) fn recheck(
     }
     let mut now = BTreeMap::new();
     for (name, ids) in reduced {
-        let entries: Vec<&Entry> = ids.iter().map(|&id| &store.entries()[id]).collect();
+        // A further example that a fix has missed has another cause, and becomes a defect itself.
+        let mut entries: Vec<&Entry> = ids.iter().map(|&id| &store.entries()[id]).collect();
+        if entries.iter().any(|it| !it.found.is_further_example) {
+            entries.retain(|it| !it.found.is_further_example);
+        }
         let signatures = entries.iter().filter_map(|it| it.signature());
         let cause = signatures.min_by_key(|it| it.vagueness()).map_or_default(Signature::headline);
         let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
@@ -81,9 +146,19 @@ pub(crate) fn recheck(
         for id in ids.into_iter().filter(|_| fixed) {
             store.note(id, Fact::Dismissed(Dismissal::Answered));
         }
-        let checks = checks + 1;
-        let defect =
-            KnownDefect { cause, fixed, returned, by_luck, doubt, script, checks, identity: None };
+        let was_ever_fixed =
+            fixed || was_fixed || before.get(&name).is_some_and(|it| it.was_ever_fixed);
+        let defect = KnownDefect {
+            cause,
+            fixed,
+            returned,
+            by_luck,
+            doubt,
+            script,
+            checks: checks + 1,
+            was_ever_fixed,
+            ..KnownDefect::default()
+        };
         now.insert(name, defect);
     }
     Ok(now)

@@ -24,6 +24,7 @@ use crate::defects::reports::growth::PROGRAM;
 use crate::defects::reports::public::PRIVATE_NAMES;
 use crate::defects::shape::shape;
 use msf_smt::operator::storm::Bounds;
+use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse_keeping};
 use msf_support::isolate::isolated;
@@ -134,8 +135,8 @@ impl<'a> Jury<'a> {
             fact => return Ok(fact),
         };
 
-        let Defect { logic, incremental, bytes_before, .. } = earlier.defect.clone();
-        report.defect = Defect { logic, incremental, bytes_before, ..report.defect };
+        let Defect { logic, incremental, original, bytes_before, .. } = earlier.defect.clone();
+        report.defect = Defect { logic, incremental, original, bytes_before, ..report.defect };
         let as_found = earlier.files.get_key_value(names::SCRIPT);
         report.files.extend(as_found.map(|(name, text)| (name.clone(), text.clone())));
         Ok(Fact::Reported(report))
@@ -285,6 +286,7 @@ impl<'a> Jury<'a> {
             like: None,
             likeness: Likeness::of(found, shown.script()),
             shape,
+            original: Some(format!("{:032x}", canonical_hash(&found.case.script))),
             bytes: reduced.len(),
             lines: reduced.lines().count(),
             bytes_before: whole.len(),

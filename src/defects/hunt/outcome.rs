@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 
 use super::likeness::Likeness;
 use super::origin::Origin;
-use super::small::is_for_want_of_time;
 use super::{Ended, Position, Tally};
 use crate::defects::oracle::correctness::{FindingKind, program};
 use msf_support::markdown::Table;
@@ -126,6 +125,9 @@ pub(crate) struct Defect {
     /// The [`shape`](crate::defects::shape::shape) of the smallest script, hexadecimal.
     #[serde(default)]
     pub shape: String,
+    /// The hash of the script as it was found, up to names. `None` before format 9.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub original: Option<String>,
     /// Bytes of the smallest script.
     pub bytes: usize,
     /// Lines of it.
@@ -307,19 +309,6 @@ impl Defect {
     /// Who is wrong and why, with its origin.
     pub(crate) fn explain(&self) -> String {
         [vec![self.because.clone()], self.origin.describe()].concat().join("; ")
-    }
-
-    /// Whether the budget left it too large to tell its cause. A crash is told by its place.
-    pub(crate) fn is_unreduced(&self) -> bool {
-        // More time would not help one whose reduction has failed, so that counts as it is.
-        let is_cut = self.size_note.as_deref().is_some_and(is_for_want_of_time);
-
-        self.unfinished || (is_cut && self.kind != FindingKind::Crash)
-    }
-
-    /// Whether it was reduced and showed twice.
-    pub(crate) fn is_settled(&self) -> bool {
-        !self.once && !self.is_unreduced()
     }
 
     /// Whether it proves one of the solvers with these labels wrong.

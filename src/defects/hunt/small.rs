@@ -25,12 +25,6 @@ const MOST_PLAIN_TOKENS: u64 = 1000;
 const BUDGET_USED_UP: &str = "the budget was used up";
 pub(super) const STOPPED: &str = "its examination was stopped";
 
-/// Whether a stored note has one of those reasons. It goes by one word of each, so that it does not
-/// depend on the sentences of one release.
-pub(super) fn is_for_want_of_time(note: &str) -> bool {
-    note.contains("budget") || note.contains("stopped")
-}
-
 /// The smallest script that shows a finding.
 #[derive(Debug)]
 pub(super) struct Small {
@@ -213,12 +207,6 @@ mod tests {
 
     /// Crashes always.
     const FRAGILE: Scripted = Scripted::new("fragile", |_| Answer::Crash("signal 11".to_owned()));
-
-    #[test]
-    fn the_notes_on_time_are_told_from_others() {
-        assert!(is_for_want_of_time(BUDGET_USED_UP) && is_for_want_of_time(STOPPED));
-        assert!(!is_for_want_of_time("not reduced: its evidence is missing"));
-    }
 
     #[test]
     fn a_result_that_is_not_smaller_gives_way_to_the_script_as_found() {

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::likeness::Likeness;
 use super::outcome::{Outcome, names as hunt_names};
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::suspicion::Suspicion;
 use msf_solvers::solver::answer::Answer;
 use msf_support::order::Order;
@@ -38,11 +39,19 @@ impl SuspectRow {
         format!("{}/{:06}.smt2", names::SUSPECTS, self.id)
     }
 
-    /// Whether the target has crashed or contradicted the reference, which is more than a doubt.
-    pub(crate) fn is_fault(&self) -> bool {
+    /// What the target may have done wrong, if that is more than a doubt: it has crashed, refuted
+    /// its own model, or contradicted the reference.
+    pub(crate) fn name_fault(&self) -> Option<FindingKind> {
+        let is = |answer: Answer| self.target_result == answer.name();
+
         match self.suspicion {
-            Suspicion::Crash => self.target_result == Answer::Crash(String::new()).name(),
-            suspicion => suspicion == Suspicion::Contradiction,
+            Suspicion::Crash => is(Answer::Crash(String::new())).then_some(FindingKind::Crash),
+            Suspicion::InvalidModel => {
+                is(Answer::InvalidModel(String::new())).then_some(FindingKind::InvalidModel)
+            }
+            Suspicion::Contradiction if is(Answer::Sat) => Some(FindingKind::SolutionUnsoundness),
+            Suspicion::Contradiction => Some(FindingKind::RefutationUnsoundness),
+            Suspicion::UnseenModel => None,
         }
     }
 

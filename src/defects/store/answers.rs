@@ -8,11 +8,12 @@ use serde::{Deserialize, Serialize};
 use super::event::{Event, Stored};
 use super::state::Store;
 use super::steps::Hearing;
-use crate::defects::hunt::Tally;
 use crate::defects::hunt::findings::{Fact, Findings, Sighting};
-use crate::defects::hunt::outcome::Outcome;
+use crate::defects::hunt::outcome::{Defect, Outcome};
 use crate::defects::hunt::source::Case;
 use crate::defects::hunt::unchecked::{SuspectRow, Unchecked};
+use crate::defects::hunt::{InternalError, Tally};
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::suspicion::{Grown, Incident, Subject, Suspicion};
 use crate::defects::shape::class_of;
 use msf_smt::smtlib::dialect::Dialect;
@@ -71,7 +72,7 @@ impl Suspect {
         if let Source::Search(row) = &self.source { Some(row) } else { None }
     }
 
-    pub(super) fn script(&self) -> Script {
+    pub(crate) fn script(&self) -> Script {
         match &self.grown {
             Some(grown) => grown.script(),
             None => Stored::read(&self.text, self.dialect).unwrap_or_default().0,
@@ -178,6 +179,25 @@ impl Store {
         self.answers.sum_up()
     }
 
+    /// The suspects that have shown a finding.
+    pub(crate) fn list_suspects_of(&self, finding: &Defect) -> impl Iterator<Item = &Suspect> {
+        let seen = self.findings().seen().iter().filter(|it| it.defect == finding.number);
+        let positions = seen.filter_map(|it| self.answers.positions.get(&it.seed));
+        positions.map(|&it| &self.answers.suspects[it])
+    }
+
+    /// The suspects of a search on which the target has probably failed, and how.
+    pub(crate) fn list_faults(&self) -> impl Iterator<Item = (&Suspect, FindingKind)> {
+        self.answers.suspects.iter().filter_map(|it| Some((it, it.row()?.name_fault()?)))
+    }
+
+    /// Whether all solvers were asked about a suspect.
+    pub(crate) fn has_heard(&self, suspect: &Suspect) -> bool {
+        let has_failed = |it: &InternalError| it.seed == suspect.name;
+        let Tally { asked, internal_errors, .. } = &self.answers.tally;
+        asked.contains_key(&suspect.name) && !internal_errors.iter().any(has_failed)
+    }
+
     /// Returns a line of progress if the fact is a report.
     pub(crate) fn note_answer(&mut self, fact: AnswerFact) -> Option<String> {
         let sighting = match &fact {
@@ -220,6 +240,20 @@ impl Store {
             row.id = u32::MAX - self.answers.suspects.len() as u32;
         }
         self.add_subject(row.name(), Source::Search(row), subject, is_generated);
+    }
+
+    /// Adds a user's seed. Another literal may show another fault, so its class does not count.
+    pub(crate) fn add_incident_of_seed(
+        &mut self,
+        incident: Incident,
+        (id, generation): (u32, u32),
+    ) {
+        let Incident { subject, suspicion, results: [target_result, reference_result] } = incident;
+        let Subject::Script(script) = &subject else { return };
+
+        let class = class_of(script);
+        let row = SuspectRow { id, generation, suspicion, target_result, reference_result, class };
+        self.add_subject(row.name(), Source::Search(row), subject, false);
     }
 
     /// Adds what a step on a slow script has met.

@@ -1,6 +1,7 @@
 //! All that the store knows of one candidate.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use super::anonymous::Anonymised;
 use super::candidates::Folder;
@@ -47,6 +48,8 @@ pub(crate) struct Entry {
     pub(crate) location: Option<Box<Location>>,
     pub(crate) explained: Option<Box<Explained>>,
     pub(crate) culprit: Option<Culprit>,
+    /// Whether each earlier build that was tried does as badly on it.
+    pub(super) fails_in: BTreeMap<String, bool>,
     /// Of the script as it was found.
     pub(super) outline: Outline,
     pub(super) ballot: Ballot,
@@ -177,6 +180,11 @@ impl Entry {
         self.signature().map_or(Symptom::NoAnswer, |signature| signature.symptom)
     }
 
+    /// Whether the build in which a script from `--known` was judged passes this one.
+    pub(super) fn is_newer_than(&self, known: &Entry) -> bool {
+        known.found.judged_in.as_ref().is_some_and(|it| self.fails_in.get(it) == Some(&false))
+    }
+
     /// Whether it is narrowed, or even reduced.
     pub(super) fn is_narrowed(&self) -> bool {
         self.form().is_some()
@@ -264,6 +272,7 @@ impl Entry {
             Fact::Searched(search) => self.search = Some(search),
             Fact::Folder(folder) => self.folder = folder,
             Fact::Bisected(culprit) => self.culprit = Some(culprit),
+            Fact::TriedOn { build, fails } => drop(self.fails_in.insert(build, fails)),
             Fact::Numbered(number) => self.number = Some(number),
             Fact::Located(location) => self.location = Some(location),
             Fact::Explained(explained) => self.explained = Some(explained),

@@ -128,6 +128,7 @@ impl<'de> Deserialize<'de> for Stored {
 /// A candidate as it was found.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(remote = "Self")]
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own, and is stored")]
 pub(crate) struct Found {
     pub(crate) name: String,
     pub(crate) path: String,
@@ -159,6 +160,12 @@ pub(crate) struct Found {
     /// only these names of most of them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) stands_for: Vec<String>,
+    /// The build in which a script from `--known` was judged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) judged_in: Option<String>,
+    /// Whether a script of a known defect is not the one that was reported.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_further_example: bool,
 }
 
 /// Where a candidate comes from.
@@ -229,6 +236,11 @@ pub(crate) enum Fact {
     Located(Box<Location>),
     Explained(Box<Explained>),
     Bisected(Culprit),
+    /// Whether the earlier build of this name does as badly on it.
+    TriedOn {
+        build: String,
+        fails: bool,
+    },
     /// What the search measured of an imported candidate.
     Searched(Box<SearchResult>),
     /// The folder of a run that shows it from now on.

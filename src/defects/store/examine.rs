@@ -1,5 +1,6 @@
 //! What the steps ask of an examiner, and the results of one step.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::analysis::Finding;
@@ -168,6 +169,17 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         Ok(false)
     }
 
+    /// Whether the earlier build of this name does as badly on a candidate. Where it cannot be run,
+    /// the rules decide alone.
+    fn fails_in(
+        &self,
+        _build: &str,
+        _entry: &Entry,
+        _work: &Work<'_>,
+    ) -> Result<bool, OracleError> {
+        Ok(true)
+    }
+
     /// Does a step on a candidate that is slow by its size, and notes its facts.
     fn examine_growth(
         &self,
@@ -217,6 +229,8 @@ pub(crate) struct Work<'a> {
     pub(super) parts: Vec<Script>,
     /// The candidate's own limit, if it comes from a comparison.
     pub(super) limit: Option<Duration>,
+    /// The earlier builds on which the candidate is to be tried.
+    pub(super) builds: BTreeSet<String>,
     /// CPU seconds after which a reduction pauses.
     pub(super) most_seconds: f64,
     /// For the runs that do not depend on each other.
@@ -231,6 +245,7 @@ impl<'a> Work<'a> {
             facts: Vec::new(),
             parts: Vec::new(),
             limit: None,
+            builds: BTreeSet::new(),
             most_seconds: f64::INFINITY,
             threads,
         }
@@ -267,6 +282,13 @@ impl<'a> Work<'a> {
                     checked => Ok(checked?),
                 }
             }
+            Step::TryEarlierBuild => {
+                for build in std::mem::take(&mut self.builds) {
+                    let fails = examiner.fails_in(&build, entry, self)?;
+                    self.facts.push(Fact::TriedOn { build, fails });
+                }
+                Ok(())
+            }
             _ => self.do_step(step, entry, examiner),
         }
     }
@@ -298,7 +320,7 @@ impl<'a> Work<'a> {
             Step::Generalise => examiner.learn_pattern(entry, self)?,
             Step::Locate => examiner.locate(entry, self)?,
             Step::Explain => examiner.explain(entry, self)?,
-            Step::Hear(_) => None,
+            Step::Hear(_) | Step::TryEarlierBuild => None,
         };
         self.facts.extend(fact);
         Ok(())

@@ -62,6 +62,15 @@ impl Cause {
         self.attributed.iter().map(|&(id, _)| id)
     }
 
+    /// The builds in which a known cause was judged, and on which this member was not tried yet.
+    pub(super) fn list_untried_builds(&self, id: usize, entries: &[Entry]) -> BTreeSet<String> {
+        let member = &entries[id];
+        let builds = self.compared.iter().filter_map(|&it| entries[it].found.judged_in.as_ref());
+        let untried =
+            builds.filter(|it| !member.found.is_known() && !member.fails_in.contains_key(*it));
+        untried.cloned().collect()
+    }
+
     /// The unreduced scripts that may be regressions, although the reported one is ranked last.
     pub(super) fn hidden_regressions(&self, entries: &[Entry]) -> Vec<usize> {
         if entries[self.best].doubt().is_none() {

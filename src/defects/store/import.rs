@@ -15,6 +15,7 @@ use super::state::Store;
 use crate::defects::growth::Growing;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::judge::digest_script;
+use crate::defects::reports::Doubt;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::Script;
 use msf_support::order::Order;
@@ -106,6 +107,7 @@ fn adopt_from(
             | Fact::Reduced(_)
             | Fact::Generalised(_)
             | Fact::Ran(_)
+            | Fact::TriedOn { .. }
             | Fact::Bisected(_) => true,
             Fact::Numbered(_) => keeps_numbers,
             Fact::Judged(_) | Fact::Anonymised(_) | Fact::Located(_) | Fact::Explained(_) => {
@@ -137,42 +139,82 @@ pub(crate) enum Scope {
     Confirmed,
 }
 
-/// Makes the causes of `other` known.
-pub(crate) fn as_known(store: &mut Store, other: &Store, source: &Path, scope: Scope) {
-    // A run has what its own known runs had, so each night would double the list.
-    let known = store.entries.iter().filter(|it| it.found.is_known());
-    let mut seen: HashSet<u128> = known.map(|it| canonical_hash(it.script())).collect();
-    for (id, entry) in
-        met(other).filter(|&(id, _)| scope == Scope::Unrefuted || is_reported(other, id))
-    {
-        if seen.insert(canonical_hash(entry.script())) || entry.is_confirmed() {
-            let source = source.display();
-            let (origin, name) = match other.grouping.cause_of(id).and_then(|cause| cause.number) {
-                _ if entry.found.is_known() => (entry.found.origin, entry.found.name.clone()),
-                Some(number) => (Origin::KnownDefect, format!("defect {number:03} of {source}")),
-                None => {
-                    (Origin::KnownCandidate, format!("candidate {} of {source}", entry.found.name))
-                }
-            };
-            let script = Stored(entry.script().clone());
-            let id = store.add(Found { name, script, origin, ..Found::default() });
+/// How far a later run can rely on an earlier one.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Standing {
+    /// The build in which it has judged its defects.
+    pub(crate) build: Option<String>,
+    /// Whether the later run may have another build.
+    pub(crate) is_other_build: bool,
+    /// What its summary has told the user, such as `defect 001`; `None` stands for all.
+    pub(crate) reported: Option<Vec<String>>,
+}
 
-            let forms =
-                facts(entry).filter(|fact| matches!(fact, Fact::Narrowed(_) | Fact::Reduced(_)));
-            forms.for_each(|fact| store.note(id, fact));
-        }
+impl Standing {
+    pub(crate) fn has_reported(&self, name: &str) -> bool {
+        self.reported.as_ref().is_none_or(|all| all.iter().any(|it| it == name))
+    }
+
+    /// Whether the judgement of a defect still holds. One that was ranked last has failed no night,
+    /// and another build or a further solver may remove the doubt.
+    fn upholds(&self, entry: &Entry) -> bool {
+        entry.doubt().is_none_or(|it| !self.is_other_build && it != Doubt::Unverified)
     }
 }
 
+/// Makes the causes of `other` known.
+pub(crate) fn as_known(
+    store: &mut Store,
+    other: &Store,
+    source: &Path,
+    scope: Scope,
+    standing: &Standing,
+) {
+    // A run has what its own known runs had, so each night would double the list.
+    let known = store.entries.iter().filter(|it| it.found.is_known());
+    let mut seen: HashSet<u128> = known.map(|it| canonical_hash(it.script())).collect();
+
+    for (id, entry) in met(other) {
+        let is_in_scope = scope == Scope::Unrefuted || is_reported(other, id, standing);
+        if !is_in_scope || !(seen.insert(canonical_hash(entry.script())) || entry.is_confirmed()) {
+            continue;
+        }
+
+        let found = pass_on(other, id, source, standing);
+        let id = store.add(Found { script: Stored(entry.script().clone()), ..found });
+        let forms = facts(entry).filter(|it| matches!(it, Fact::Narrowed(_) | Fact::Reduced(_)));
+        forms.for_each(|fact| store.note(id, fact));
+    }
+}
+
+/// What a later run records of a candidate, beside its script.
+fn pass_on(store: &Store, id: usize, source: &Path, standing: &Standing) -> Found {
+    let found = &store.entries[id].found;
+    let source = source.display();
+    let cause = store.grouping.cause_of(id);
+
+    let (origin, name) = match cause.and_then(|it| it.number) {
+        _ if found.is_known() => (found.origin, found.name.clone()),
+        Some(number) => (Origin::KnownDefect, format!("defect {number:03} of {source}")),
+        None => (Origin::KnownCandidate, format!("candidate {} of {source}", found.name)),
+    };
+    let (judged_in, is_further_example) = if found.is_known() {
+        (found.judged_in.clone(), found.is_further_example)
+    } else {
+        (standing.build.clone(), cause.is_some_and(|it| it.best != id))
+    };
+    Found { name, origin, judged_in, is_further_example, ..Found::default() }
+}
+
 /// The scripts that [`Scope::Confirmed`] leaves out, the reduced ones first.
-pub(crate) fn unconfirmed(store: &Store) -> Vec<Script> {
-    let scripts = find_unconfirmed(store).into_iter().filter(|it| it.growing().is_none());
+pub(crate) fn unconfirmed(store: &Store, standing: &Standing) -> Vec<Script> {
+    let scripts = find_unconfirmed(store, standing).into_iter().filter(|it| it.growing().is_none());
     scripts.map(|entry| entry.script().clone()).collect()
 }
 
 /// Makes the templates that it leaves out candidates of `store`. As seeds they would not be slow.
-pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store) {
-    for entry in find_unconfirmed(other) {
+pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store, standing: &Standing) {
+    for entry in find_unconfirmed(other, standing) {
         let Found { bred_as, script, text, origin, is_generated, clues, .. } = entry.found.clone();
         let (Some(growing), Some(bred_as), Some(search)) =
             (entry.growing(), bred_as, entry.search.as_deref().cloned())
@@ -191,16 +233,16 @@ pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store) {
 
 /// Of the probable members of a reported cause it has only a sample, or each night would pass on
 /// more.
-fn find_unconfirmed(store: &Store) -> Vec<&Entry> {
+fn find_unconfirmed<'a>(store: &'a Store, standing: &Standing) -> Vec<&'a Entry> {
     let mut covered = HashSet::new();
     for (cause, probable) in store.grouping.with_probable(&store.entries) {
-        if is_reported(store, cause.best) {
+        if is_reported(store, cause.best, standing) {
             let sample = choose_varied(&probable, MOST_PROBABLE, &store.entries);
             covered.extend(probable.into_iter().filter(|id| !sample.contains(id)));
         }
     }
 
-    let is_open = |id: usize| !is_reported(store, id) && !covered.contains(&id);
+    let is_open = |id: usize| !is_reported(store, id, standing) && !covered.contains(&id);
     let mut open: Vec<&Entry> =
         met(store).filter(|&(id, _)| is_open(id)).map(|(_, it)| it).collect();
     let hidden = store.defects().flat_map(|cause| cause.hidden_regressions(&store.entries));
@@ -241,15 +283,21 @@ fn met(store: &Store) -> impl Iterator<Item = (usize, &Entry)> {
     })
 }
 
-/// Whether this run has confirmed a candidate's cause, an earlier one had, or the user has named
-/// it.
-fn is_reported(store: &Store, id: usize) -> bool {
+/// Whether this run has reported a candidate's cause, an earlier one had, or the user has named it.
+fn is_reported(store: &Store, id: usize, standing: &Standing) -> bool {
     let was_told = |id: usize| {
-        matches!(store.entries[id].found.origin, Origin::KnownDefect | Origin::KnownScript)
+        let entry = &store.entries[id];
+        let origin = entry.found.origin;
+        origin == Origin::KnownScript || (origin == Origin::KnownDefect && standing.upholds(entry))
     };
+
     match store.grouping.cause_of(id) {
         Some(cause) if cause.known.is_some() => cause.members().any(|(member, _)| was_told(member)),
-        Some(cause) => store.entries[cause.best].is_confirmed(),
+        Some(cause) => {
+            let best = &store.entries[cause.best];
+            let name = format!("defect {:03}", cause.number.unwrap_or(0));
+            best.is_confirmed() && standing.has_reported(&name) && standing.upholds(best)
+        }
         None => was_told(id),
     }
 }

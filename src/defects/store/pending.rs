@@ -91,6 +91,14 @@ impl Pending<'_> {
             Step::Check(uncertainty) => {
                 self.most_unusual(|it| self.uncertainty_of(it) == Some(uncertainty))
             }
+            Step::TryEarlierBuild => {
+                let known = store.grouping.causes.iter().filter(|it| it.known.is_some());
+                let members = known.flat_map(|it| it.members().map(move |(id, _)| (it, id)));
+                let is_due = |&(cause, id): &(&Cause, usize)| {
+                    !cause.list_untried_builds(id, &store.entries).is_empty()
+                };
+                members.filter(is_due).map(|(_, id)| id).collect()
+            }
             // `next_for` has these.
             Step::Narrow | Step::Hear(_) => Vec::new(),
             Step::Reduce(occasion) => self.to_reduce(occasion),

@@ -28,9 +28,10 @@ const REDUCTION_SHARE: f64 = 0.6;
 const DIAGNOSIS_SECONDS: f64 = 300.0;
 
 /// The steps of a plan, the most useful first.
-const PRIORITY: [Step; 21] = [
+const PRIORITY: [Step; 22] = [
     Step::Confirm,
     Step::Locate,
+    Step::TryEarlierBuild,
     Step::Hear(Hearing::Users),
     Step::Hear(Hearing::Urgent),
     Step::Hear(Hearing::Paused),
@@ -132,9 +133,10 @@ impl Plan {
                 searched.hunts && generation.is_some() && unused_share(store, *step, seconds) > 0.0
             }
             Step::Generalise => generalises,
-            Step::Attribute | Step::Narrow | Step::Reduce(Occasion::New | Occasion::Promising) => {
-                reduces
-            }
+            Step::Attribute
+            | Step::TryEarlierBuild
+            | Step::Narrow
+            | Step::Reduce(Occasion::New | Occasion::Promising) => reduces,
             Step::Reduce(Occasion::RankedLast) => {
                 reduces
                     && (!store.has_sure_defect() || has_time(Purpose::Reductions, ROUTINE_SHARE))
@@ -229,7 +231,9 @@ impl Plan {
 
     /// Only the steps that give a candidate a probable cause, or lead to a new defect.
     pub(crate) fn only_urgent(mut self) -> Self {
-        self.steps.retain(|&step| step.makes_defect() || step == Step::Attribute);
+        self.steps.retain(|&step| {
+            step.makes_defect() || matches!(step, Step::Attribute | Step::TryEarlierBuild)
+        });
         self
     }
 
@@ -276,6 +280,7 @@ impl Goal {
         match step {
             Step::Attribute
             | Step::Check(_)
+            | Step::TryEarlierBuild
             | Step::Narrow
             | Step::Confirm
             | Step::Reduce(

@@ -22,7 +22,8 @@ use crate::defects::reports::Diagnosis;
 use msf_solvers::solver::settings::OptionChange;
 
 /// The strongest evidence comes first.
-const RULES: [fn(&Pair<'_>) -> Ruling; 13] = [
+const RULES: [fn(&Pair<'_>) -> Ruling; 14] = [
+    by_earlier_build,
     by_commit,
     by_growth,
     by_claims,
@@ -89,6 +90,15 @@ impl<'a> Pair<'a> {
             (!is_cause_known || may_cover).then_some((theirs, ours))
         })
     }
+}
+
+/// A known cause has no script that its build passes, however alike the two are.
+fn by_earlier_build(pair: &Pair<'_>) -> Ruling {
+    let mut known = pair.reduced.iter().filter(|it| it.found.is_known());
+    let is_newer = pair.is_cause_known() && known.all(|it| pair.candidate.is_newer_than(it));
+    let is_older = pair.reduced.iter().any(|it| it.is_newer_than(pair.candidate));
+
+    if is_newer || is_older { Ruling::Different } else { Ruling::Unknown }
 }
 
 fn by_commit(pair: &Pair<'_>) -> Ruling {
@@ -208,7 +218,15 @@ fn by_rewrite(pair: &Pair<'_>) -> Ruling {
 fn by_component(pair: &Pair<'_>) -> Ruling {
     let is_located = |it: &Diagnosis| it.component.is_some();
 
-    if pair.diagnoses().any(|(one, other)| share_component(one, other)) {
+    // A user marks each defect by itself, so one must not hold two plainly different loops.
+    let has_other_operators = pair.signatures().is_some_and(|(key, signature)| {
+        signature.is_users && !key.is_rough && key.operators.is_disjoint(&signature.operators)
+    });
+    let is_shared = |(one, other): (&Diagnosis, &Diagnosis)| {
+        share_component(one, other) && !(has_other_operators && one.place != other.place)
+    };
+
+    if pair.diagnoses().any(is_shared) {
         Ruling::Same(Link::Component)
     } else if !pair.is_cause_known()
         && pair.diagnoses().any(|(one, other)| is_located(one) && is_located(other))

@@ -22,8 +22,10 @@ use super::probes::Rewrite;
 use super::signature::Pairing;
 use super::state::Store;
 use super::steps::Step;
+use crate::defects::builds::{Builds, Harm};
 use crate::defects::explain::explainer::Explainer;
 use crate::defects::explain::{Frames, Sampler, WhereTime};
+use crate::defects::growth::Growing;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
@@ -62,6 +64,7 @@ pub(crate) struct Solvers {
 
 pub(crate) struct Session {
     pub(crate) target: InstalledProver,
+    pub(crate) builds: Builds,
     pub(crate) references: References,
     pub(crate) fragment: Fragment,
     /// Other versions, on which each defect is tried.
@@ -112,6 +115,7 @@ impl Session {
             machine: Machine::this(),
         };
         Session {
+            builds: Builds::of(target.clone()),
             target: InstalledProver::new(target),
             references: References::new(InstalledProver::new(reference), further),
             fragment,
@@ -340,6 +344,15 @@ impl Examine for Session {
 
     fn answers_soon(&self, script: &Script, work: &Work<'_>) -> Result<bool, OracleError> {
         self.analysis(work).target_answers(script, self.short_limit())
+    }
+
+    fn fails_in(&self, build: &str, entry: &Entry, work: &Work<'_>) -> Result<bool, OracleError> {
+        let Some(earlier) = self.builds.find_earlier(build) else { return Ok(true) };
+        let limit = self.test_limit_of(entry).unwrap_or(self.thresholds(work).short_limit());
+
+        // A reduction can slip from a new cause to a known one, so the script as it was found counts.
+        let script = entry.growing().map_or_else(|| entry.found.script.0.clone(), Growing::script);
+        self.builds.fails_too(&*earlier, &script, Harm::Slow, limit, work.interrupt)
     }
 
     fn examine_growth(&self, step: Step, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {

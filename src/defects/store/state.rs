@@ -156,6 +156,7 @@ impl Store {
                     Fact::Searched(_)
                     | Fact::Ran(_)
                     | Fact::Anonymised(_)
+                    | Fact::TriedOn { fails: true, .. }
                     | Fact::Located(_)
                     | Fact::Explained(_) => {}
                     _ => self.changed.push(id),

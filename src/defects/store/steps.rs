@@ -12,6 +12,8 @@ pub(crate) enum Step {
     Check(Uncertainty),
     /// Finds the assertions and operators that a diagnosed or known script needs.
     Narrow,
+    /// Runs a member of a known cause on the build in which that cause was judged.
+    TryEarlierBuild,
     Reduce(Occasion),
     /// Confirms a cause by one reduced script.
     Confirm,
@@ -83,7 +85,9 @@ impl Step {
 
     pub(super) fn purpose(self) -> Purpose {
         match self {
-            Step::Attribute | Step::Check(_) | Step::Narrow => Purpose::Attribution,
+            Step::Attribute | Step::Check(_) | Step::Narrow | Step::TryEarlierBuild => {
+                Purpose::Attribution
+            }
             Step::Reduce(_) => Purpose::Reductions,
             Step::Generalise => Purpose::Patterns,
             Step::Confirm | Step::Repeat | Step::Hear(_) => Purpose::Confirmation,

@@ -1,6 +1,7 @@
 //! One step on one candidate, suspect or finding, from its beginning to its facts. A task holds a copy of all that it
 //! needs, so the store can change while it runs.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -29,6 +30,8 @@ pub(crate) struct Task {
     /// The position of its candidate, suspect or finding.
     pub(crate) id: usize,
     subject: Subject,
+    /// The earlier builds on which its candidate is to be tried.
+    builds: BTreeSet<String>,
     /// CPU seconds after which a reduction pauses.
     most_seconds: f64,
 }
@@ -71,7 +74,10 @@ impl Task {
             }
             _ => Subject::Candidate(store.entries[id].clone().into()),
         };
-        Task { step, id, subject, most_seconds: plan.most_seconds(store, step) }
+        let cause = store.grouping.cause_of(id).filter(|_| step == Step::TryEarlierBuild);
+        let builds = cause.map_or_default(|it| it.list_untried_builds(id, &store.entries));
+
+        Task { step, id, subject, builds, most_seconds: plan.most_seconds(store, step) }
     }
 
     /// `None` if it is about a suspect or a finding.
@@ -92,6 +98,7 @@ impl Task {
             Subject::Candidate(entry) => {
                 let mut work = Work {
                     limit: entry.found.limit,
+                    builds: self.builds.clone(),
                     most_seconds: self.most_seconds,
                     ..Work::new(threads, interrupt)
                 };
@@ -215,8 +222,12 @@ impl Store {
             let is_stray = part.is_stray || matches!(step, Step::Reduce(_));
             self.add(Found { is_stray, ..part });
         }
-        // A reduction that only narrows has found another symptom, and must begin again.
-        let begins_again = matches!((step, &facts[..]), (Step::Reduce(_), [Fact::Narrowed(_)]));
+        // A reduction that only narrows has found another symptom, and must begin again. A script
+        // that has left one known cause may join another.
+        let begins_again = matches!(
+            (step, &facts[..]),
+            (Step::Reduce(_), [Fact::Narrowed(_)]) | (Step::TryEarlierBuild, [_, ..])
+        );
         for fact in facts {
             self.note(id, fact);
         }

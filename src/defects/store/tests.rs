@@ -100,7 +100,7 @@ fn of(atoms: &[&str]) -> Store {
 
 /// Makes the causes of the night `name` known.
 fn know(store: &mut Store, earlier: &Store, name: &str, scope: Scope) {
-    import::as_known(store, earlier, Path::new(name), scope);
+    import::as_known(store, earlier, Path::new(name), scope, &import::Standing::default());
     store.group();
 }
 
@@ -270,7 +270,7 @@ fn known_causes_are_not_reported_and_stay_known_the_next_night() {
 fn an_unconfirmed_cause_is_either_known_or_left_to_confirm() {
     let mut first = of(&[AT]);
     add_reduced_with(&mut first, NUMBER, |_| {});
-    assert_eq!(import::unconfirmed(&first), [script(NUMBER)]);
+    assert_eq!(import::unconfirmed(&first, &import::Standing::default()), [script(NUMBER)]);
     for (scope, new) in [(Scope::Unrefuted, 0), (Scope::Confirmed, 1)] {
         let mut second = of(&[AT, NUMBER]);
         know(&mut second, &first, "first", scope);
@@ -279,7 +279,7 @@ fn an_unconfirmed_cause_is_either_known_or_left_to_confirm() {
     // A run that took it as known has not reported it either.
     let mut second = of(&[]);
     know(&mut second, &first, "first", Scope::Unrefuted);
-    assert_eq!(import::unconfirmed(&second), [script(NUMBER)]);
+    assert_eq!(import::unconfirmed(&second, &import::Standing::default()), [script(NUMBER)]);
 }
 
 #[test]

@@ -6,6 +6,7 @@ use super::population::Known;
 use super::running::FuzzRun;
 use crate::defects::oracle::caveats::is_beyond_judgement;
 use crate::defects::oracle::suspicion::{Incident, Subject, Suspicion};
+use crate::fuzzing::screen::is_users_seed;
 
 impl FuzzRun<'_> {
     /// Keeps the suspects of a generation, in slot order, so that which script of a class is kept
@@ -35,11 +36,12 @@ impl FuzzRun<'_> {
             let results = [target.name(), evaluated.observation.reference.result()];
             let subject = Subject::Script(bred.script.clone());
             let incident = Incident { subject, suspicion, results: results.map(str::to_owned) };
-            self.store.add_incident(
-                incident,
-                (bred.id.0, bred.generation),
-                self.setup.is_generated,
-            );
+            let bred_as = (bred.id.0, bred.generation);
+            if is_users_seed(bred) && suspicion != Suspicion::UnseenModel {
+                self.store.add_incident_of_seed(incident, bred_as);
+            } else {
+                self.store.add_incident(incident, bred_as, self.setup.is_generated);
+            }
         }
         Ok(self.folders.update_suspects(&mut self.store)?)
     }

@@ -42,8 +42,8 @@ pub(super) fn render(study: &Study, decisions: &Decisions) -> Markup {
         .column("run", |(run, it)| Cell::tight(&format!("{} {}", run.name, it.number)))
         .column("like", |(_, it)| Cell::tight(it.like.as_deref().unwrap_or_default()))
         .column("solver at fault", |(_, it)| Cell::text(&it.solvers.join(", ")))
-        .column("why", |(_, it)| {
-            let decision = decisions.find(&Identity::of_finding(it));
+        .column("why", |(run, it)| {
+            let decision = decisions.find_in(&it.folder(&run.root.join(HUNT)));
             let marked = html! { @if let Some(it) = decision { "; " (render_decision(it)) } };
             Cell::html(html! { (it.explain()) (marked) })
         })

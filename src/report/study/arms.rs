@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use super::evaluations::MOST_SAMPLED;
 use super::run::Run;
 use super::settings::{Conditions, name_differences};
 use crate::defects::reports::names::short_name;
@@ -74,27 +75,32 @@ impl Study {
     /// Reads the runs of all folders, each a run directory or an experiment. It keeps only the
     /// `chosen` arms, if there are any.
     pub(crate) fn read(folders: &[PathBuf], chosen: &[String]) -> Result<Self, ReportError> {
-        let mut study = Study::read_runs(folders)?;
+        let mut study = Study::read_runs(folders, MOST_SAMPLED)?;
         study.label_arms();
         study.choose_arms(chosen)?;
         study.note_sweeps();
         Ok(study)
     }
 
-    /// The same runs in the same order, in arms without labels. The order numbers the causes of
+    /// The same runs in the same order, without their evaluations. The order numbers the causes of
     /// nights that began at the same time.
-    pub(crate) fn read_runs(folders: &[PathBuf]) -> Result<Self, ReportError> {
+    pub(crate) fn read_defects(folder: &Path) -> Result<Self, ReportError> {
+        Study::read_runs(&[folder.to_owned()], 0)
+    }
+
+    /// A run has a sample of at `most` so many evaluations, and so have all nights of a folder.
+    fn read_runs(folders: &[PathBuf], most: usize) -> Result<Self, ReportError> {
         let mut study = Study::default();
         for folder in folders {
             version::check(folder)?;
             if RunDirectory::has_run(folder) {
-                study.read_run(folder)?;
+                study.read_run(folder, most)?;
             } else if PathKind::of(folder) == PathKind::Experiment
                 || folder.join(layout::RUNS).is_dir()
             {
                 study.read_experiment(folder)?;
             } else {
-                study.read_nights(folder)?;
+                study.read_nights(folder, most)?;
             }
         }
 
@@ -158,14 +164,14 @@ impl Study {
         self.experiments.iter().map(make).collect()
     }
 
-    fn read_run(&mut self, folder: &Path) -> Result<(), ReportError> {
+    fn read_run(&mut self, folder: &Path, most: usize) -> Result<(), ReportError> {
         let name = folder.file_name().unwrap_or(folder.as_os_str()).to_string_lossy().into_owned();
-        let run = Run::read(folder, name)?;
+        let run = Run::read_sample(folder, name, most)?;
         self.add(run.config.variant.name().to_owned(), run);
         Ok(())
     }
 
-    fn read_nights(&mut self, folder: &Path) -> Result<(), ReportError> {
+    fn read_nights(&mut self, folder: &Path, most: usize) -> Result<(), ReportError> {
         let mut nights = folders(folder).unwrap_or_default();
         nights.retain(|it| RunDirectory::has_run(it));
         if nights.is_empty() {
@@ -173,7 +179,7 @@ impl Study {
         }
 
         self.has_nights = true;
-        nights.iter().try_for_each(|night| self.read_run(night))
+        nights.iter().try_for_each(|night| self.read_run(night, most.div_ceil(nights.len())))
     }
 
     /// Runs are no repeats of each other if their settings differ.

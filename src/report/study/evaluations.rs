@@ -8,8 +8,8 @@ use super::disagree;
 use crate::fuzzing::record::format::EvaluationRow;
 use msf_support::storage::{RecordError, each_row};
 
-/// Rows that a sample has at most.
-const MOST_SAMPLED: usize = 100_000;
+/// Rows that the sample of a run, or of all nights together, has at most.
+pub(super) const MOST_SAMPLED: usize = 100_000;
 
 /// Sums over all evaluations, sampled or not. Times are CPU seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -34,9 +34,17 @@ pub(super) struct Evaluations {
 }
 
 impl Evaluations {
-    /// Reads the table once. The rows of the `wanted` scripts are kept.
-    pub(super) fn read(path: &Path, wanted: &BTreeSet<u32>) -> Result<Self, RecordError> {
-        Self::of(each_row(path)?, wanted, MOST_SAMPLED)
+    /// Reads the table once, for a sample of at `most` so many rows. The rows of the `wanted`
+    /// scripts are kept too.
+    pub(super) fn read(
+        path: &Path,
+        wanted: &BTreeSet<u32>,
+        most: usize,
+    ) -> Result<Self, RecordError> {
+        if most == 0 {
+            return Ok(Evaluations { stride: 1, ..Evaluations::default() });
+        }
+        Self::of(each_row(path)?, wanted, most)
     }
 
     fn of<E>(

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use super::evaluations::{Evaluations, Sums, is_sampled};
+use super::evaluations::{Evaluations, MOST_SAMPLED, Sums, is_sampled};
 use super::triaged::Triaged;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
 use crate::defects::reports::CauseReport;
@@ -94,6 +94,15 @@ impl Run {
 
     /// Reads a run directory. Another process may still work in it.
     pub(crate) fn read(root: &Path, label: String) -> Result<Self, ReportError> {
+        Run::read_sample(root, label, MOST_SAMPLED)
+    }
+
+    /// The same with a sample of at `most` so many evaluations. With 0, it reads none.
+    pub(super) fn read_sample(
+        root: &Path,
+        label: String,
+        most: usize,
+    ) -> Result<Self, ReportError> {
         version::check(root)?;
         let config_path = root.join(names::CONFIG);
         let config = read_config(root)?;
@@ -107,7 +116,7 @@ impl Run {
         let members = [&of_the_end, &of_checkpoint].into_iter().flatten().flatten().copied();
         let wanted = members.chain(defects.iter().map(|defect| defect.record.id)).collect();
         let Evaluations { sums, stride, rows: evaluations } =
-            Evaluations::read(&root.join(names::EVALUATIONS), &wanted)?;
+            Evaluations::read(&root.join(names::EVALUATIONS), &wanted, most)?;
         let by_id = evaluations.iter().enumerate().map(|(index, row)| (row.id, index)).collect();
         // A run that goes on keeps the results of its last stop until it ends; they are not those
         // of its evaluations.
@@ -121,7 +130,7 @@ impl Run {
         let triaged = Triaged::read(&triage)?;
         let has_defects = defects.iter().any(|it| it.record.state == DefectState::Confirmed);
         let counts_by_triage = triaged.is_some() && !(has_defects && has_store(root));
-        let work = if config.compares_work() {
+        let work = if config.compares_work() && most > 0 {
             work_in(root, |id| wanted.contains(&id))?
         } else {
             BTreeMap::new()

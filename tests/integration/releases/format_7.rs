@@ -20,7 +20,7 @@ fn a_search_of_templates_keeps_its_candidates_and_goes_on() {
         "fuzz --resume templates --solver-budget 1ms --no-confirm --no-triage --no-hunt",
     );
     assert_eq!(resumed["candidates"], stored["candidates"]);
-    assert_eq!(left.read("templates/format"), "mulstringfuzz 8\n");
+    assert_eq!(left.read("templates/format"), "mulstringfuzz 9\n");
 }
 
 #[test]

@@ -88,7 +88,7 @@ impl Left {
             found(self) >= before && self.contents(&format!("{run}/defects")) == defects,
             "{run}"
         );
-        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 8\n");
+        assert_eq!(self.read(&format!("{run}/format")), "mulstringfuzz 9\n");
     }
 
     /// The same, and the log that two versions wrote replays.
@@ -527,7 +527,7 @@ fn an_experiment_has_the_tables_that_it_had() {
 fn a_newer_format_is_refused_and_left_as_it_is() {
     let left = Left::by(super::RELEASES[1]);
     for folder in ["default", "hunt", "triage", "searches"] {
-        fs::write(left.path(folder).join("format"), "mulstringfuzz 9\n").expect("writable");
+        fs::write(left.path(folder).join("format"), "mulstringfuzz 10\n").expect("writable");
     }
     let before = left.contents("");
     for words in [
@@ -551,7 +551,7 @@ fn a_newer_format_is_refused_and_left_as_it_is() {
         let refused = left.run(words);
         let said = String::from_utf8_lossy(&refused.stderr);
         assert!(
-            refused.status.code() == Some(2) && said.contains("it has format 9"),
+            refused.status.code() == Some(2) && said.contains("it has format 10"),
             "{words}: {said}"
         );
     }

@@ -1,7 +1,7 @@
 //! The program in a folder of its own, with real solvers.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use serde_json::Value;
@@ -25,7 +25,8 @@ impl Folder {
 
     /// A copy of the folder that `make` returns. Tests that give one `name` share one call of it.
     pub(crate) fn shared(name: &str, make: impl FnOnce() -> Folder) -> Self {
-        let made = made_once_in_this_run(name, |made| copy_folder(make().0.path(), &made.join("folder")));
+        let made =
+            made_once_in_this_run(name, |made| copy_folder(make().0.path(), &made.join("folder")));
 
         let folder = Folder(tempfile::tempdir().expect("a folder"));
         copy_folder(&made.join("folder"), folder.0.path());

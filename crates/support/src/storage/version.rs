@@ -12,7 +12,7 @@ use super::file::{is_unfinished, write_atomically};
 /// The file that holds the number.
 pub(crate) const FILE: &str = "format";
 /// The format that this program writes. `docs/reference/releases.md` lists all.
-const CURRENT: u32 = 8;
+const CURRENT: u32 = 9;
 
 /// Refuses a folder of a format that this program does not know. Anything without a version passes.
 ///
@@ -77,14 +77,14 @@ mod tests {
         let (folder, file) = (folder.path(), folder.path().join(FILE));
         assert!(check(folder).is_ok());
         stamp(folder).expect("writable");
-        assert_eq!(std::fs::read_to_string(&file).expect("the file"), "mulstringfuzz 8\n");
+        assert_eq!(std::fs::read_to_string(&file).expect("the file"), "mulstringfuzz 9\n");
         let refusal = |text: &str| {
             std::fs::write(&file, text).expect("writable");
             check(folder).err().map_or_default(|error| error.to_string())
         };
         assert_eq!(refusal("7 columns"), "");
         assert!(refusal("mulstringfuzz x").contains("format is damaged"));
-        assert!(refusal("\u{feff}mulstringfuzz 9\r\n").contains("it has format 9"));
+        assert!(refusal("\u{feff}mulstringfuzz 10\r\n").contains("it has format 10"));
         assert!(stamp(folder).is_err());
     }
 }

@@ -6,80 +6,149 @@ use std::path::Path;
 
 use super::earlier::Earlier;
 use super::job_summary;
-use super::news::{self, Pair};
-use crate::commands::job::decisions::in_force;
-use crate::commands::job::recorded::read_labels;
+use super::news::{New, Night};
+use crate::commands::job::excuses::{Excuses, Hearings};
+use crate::commands::job::recorded::{find_unchanged, read_labels, recorded};
+use crate::defects::builds::Builds;
+use crate::defects::excuse::Trial;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::defects::hunt::unchecked::{SuspectRow, Unchecked};
-use crate::defects::identity::Identity;
+use crate::defects::hunt::unchecked::Unchecked;
+use crate::defects::identity::read_build;
+use crate::defects::oracle::prover::{InstalledProver, Prover};
+use crate::defects::store::Store;
 use crate::defects::store::views::{LIST, Tally};
 use crate::fuzzing::record::format::{Aftermath, Summary};
+use crate::fuzzing::record::read_summary;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
 use msf_support::storage::{RunDirectory, names, read_json};
 
 /// What may fail a job. Nothing that is marked counts.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Failures {
     /// New defects, new findings about the run's two solvers, and fixed ones that fail again.
     pub(crate) all: usize,
     /// New defects and findings in which the target is worse than the reference, and fixed defects
     /// that fail again.
     pub(crate) regressions: usize,
-    /// A crash or a contradiction waits for its check, and the run has no finding.
-    pub(crate) has_unchecked_fault: bool,
+    /// Why the run is no pass even without any.
+    pub(crate) doubts: Vec<String>,
 }
 
 /// Completes a run's summary by its triage and hunt, and writes it. `tally` has the counts if the
-/// store has changed since the search.
-pub(in crate::commands::job) fn recount(
+/// store has changed since the search. `solvers` are target and reference, or how one has changed.
+pub(super) fn recount(
     run: &RunDirectory,
     summary: &mut Summary,
     tally: Option<Tally>,
+    solvers: Result<[Solver; 2], String>,
+    interrupt: &Interrupt,
 ) -> anyhow::Result<Failures> {
-    let (root, mut aftermath) = (run.root(), Aftermath::default());
+    let root = run.root();
+    take_counts(summary, tally);
+    let outcome = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))?;
+    summary.aftermath = count(root, outcome.as_ref())?;
+
+    let change = solvers.as_ref().err().cloned();
+    let (builds, reference) = solvers
+        .ok()
+        .map(|[target, other]| (Builds::of(target), InstalledProver::new(other)))
+        .unzip();
+    let earlier = Earlier::read(root)?;
+    let labels = read_labels(root)?;
+    let store = Store::read(root)?;
+    let build = read_build(root);
+    let trial = Trial { builds: builds.as_ref(), limit: recorded(root)?.0.limit, interrupt };
+    let night = Night {
+        run,
+        hearings: Hearings {
+            folder: &run.path(names::HUNT),
+            store: store.as_ref(),
+            target: &labels[0],
+            build: build.as_deref(),
+        },
+        excuses: Excuses { earlier: &earlier, trial },
+        reference_label: &labels[1],
+        reference: reference.as_ref().map(|it| it as &dyn Prover),
+    };
+
+    // The hunt of an older run has findings about helper solvers among the others.
+    let found = outcome.iter().flat_map(|it| &it.defects);
+    let own: Vec<&Defect> = found.filter(|it| it.accuses_one_of(&labels)).collect();
+    let mut news = night.list_findings(&own);
+    if summary.defects > 0 {
+        news.extend(night.list_defects()?);
+    }
+
+    summary.aftermath.unchecked_fault = night.find_unchecked_fault();
+    let unchecked = summary.aftermath.unchecked_fault.as_ref().map(|it| {
+        format!("a crash or a contradiction is left unchecked, {it}, which --resume checks")
+    });
+    let doubts: Vec<String> = change.into_iter().chain(unchecked).collect();
+    job_summary::write(run, summary, &news, &doubts, &earlier)?;
+
+    // This comes last, so that nothing is known of which no summary has told.
+    summary.aftermath.reported = Some(list_reported(&news));
+    run.write(names::SUMMARY, &serde_json::to_vec_pretty(summary)?)?;
+
+    news.retain(|it| it.decision.is_none());
+    let regressions = news.iter().filter(|it| it.no_regression.is_none()).count();
+    Ok(Failures {
+        all: news.len() + earlier.returned().count(),
+        regressions: regressions + earlier.regressed().count(),
+        doubts,
+    })
+}
+
+/// Brings a run's summary up to date after later work on its store. Other builds cannot judge what
+/// the run has found, so its verdict then stays.
+pub(in crate::commands::job) fn update_summary(
+    run: &RunDirectory,
+    tally: Option<Tally>,
+    profiles: Option<&Path>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<()> {
+    let Some(mut summary) = read_summary(run.root())? else { return Ok(()) };
+
+    let solvers = find_unchanged(run.root(), profiles)?;
+    if solvers.is_ok() {
+        return recount(run, &mut summary, tally, solvers, interrupt).map(drop);
+    }
+
+    take_counts(&mut summary, tally);
+    Ok(run.write(names::SUMMARY, &serde_json::to_vec_pretty(&summary)?)?)
+}
+
+fn take_counts(summary: &mut Summary, tally: Option<Tally>) {
     if let Some(Tally { defects, candidates, refuted, .. }) = tally {
         (summary.defects, summary.candidates, summary.refuted) = (defects, candidates, refuted);
     }
-    if root.join(names::TRIAGE).join(LIST).is_file() {
-        aftermath.triage = Some(format!("{}/{LIST}", names::TRIAGE));
-    }
-    let earlier = Earlier::read(root)?;
-    let solvers = read_labels(root)?;
-    let (pair, mut new) = (Pair { target: &solvers[0], reference: &solvers[1] }, Vec::new());
-    let (mut wrong, mut unreduced) = (0, 0);
-    let mut has_unchecked_fault = false;
-    if let Some(outcome) = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))? {
-        // The hunt of an older run has findings about helper solvers among the others.
-        let own: Vec<&Defect> =
-            outcome.defects.iter().filter(|it| it.accuses_one_of(&solvers)).collect();
-        let is_excused = |it: &Defect| in_force().find(&Identity::of_finding(it)).is_some();
-        wrong = own.iter().filter(|it| !earlier.has_finding(it) && !is_excused(it)).count();
-        unreduced =
-            own.iter().filter(|it| it.is_unreduced() && news::may_be_known(it, &earlier)).count();
-        new = news::findings(&run.path(names::HUNT), &own, pair, &earlier);
-        aftermath.wrong_answers = Some(outcome.wrong_answers() as u64);
-        aftermath.other_findings = Some(outcome.other_findings() as u64);
-        aftermath.alike_findings = Some(outcome.alike_findings() as u64);
-        let unchecked = Unchecked::of_run(root, &outcome)?;
-        unchecked.write_probable(root)?;
-        has_unchecked_fault =
-            outcome.defects.is_empty() && unchecked.suspects.iter().any(SuspectRow::is_fault);
-        aftermath.unjudged_suspects = Some(unchecked.notable as u64);
-        aftermath.hunt = Some(names::HUNT.to_owned());
-    }
-    summary.aftermath = aftermath;
-    run.write(names::SUMMARY, &serde_json::to_vec_pretty(summary)?)?;
+}
 
-    let defects = if summary.defects > 0 { news::defects(run, pair)? } else { Vec::new() };
-    let slow = defects.iter().filter(|it| it.find_decision().is_none()).count();
-    new.extend(defects);
-    job_summary::write(run, summary, &new, unreduced, has_unchecked_fault, &earlier)?;
+/// The counts of a run's triage and hunt. It also writes the suspects' probable causes.
+fn count(root: &Path, outcome: Option<&Outcome>) -> anyhow::Result<Aftermath> {
+    let has_list = root.join(names::TRIAGE).join(LIST).is_file();
+    let triage = has_list.then(|| format!("{}/{LIST}", names::TRIAGE));
+    let Some(outcome) = outcome else { return Ok(Aftermath { triage, ..Aftermath::default() }) };
 
-    new.retain(|it| it.no_regression.is_none() && it.find_decision().is_none());
-    Ok(Failures {
-        all: slow + wrong + earlier.returned().count(),
-        regressions: new.len() + earlier.regressed().count(),
-        has_unchecked_fault,
+    let unchecked = Unchecked::of_run(root, outcome)?;
+    unchecked.write_probable(root)?;
+    Ok(Aftermath {
+        triage,
+        wrong_answers: Some(outcome.wrong_answers() as u64),
+        other_findings: Some(outcome.other_findings() as u64),
+        alike_findings: Some(outcome.alike_findings() as u64),
+        unjudged_suspects: Some(unchecked.notable as u64),
+        hunt: Some(names::HUNT.to_owned()),
+        ..Aftermath::default()
     })
+}
+
+/// What later nights take as known. A finding that is no regression has failed no night, so it is
+/// judged anew. The store has that doubt of a slow defect.
+fn list_reported(news: &[New]) -> Vec<String> {
+    let known = news.iter().filter(|it| !it.is_finding() || it.no_regression.is_none());
+    known.flat_map(|it| it.alike.iter().chain([&it.name])).cloned().collect()
 }
 
 /// Whom the wrong results of a run's hunt are about, in words.

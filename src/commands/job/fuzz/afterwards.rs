@@ -7,14 +7,16 @@ use std::time::{Duration, Instant};
 
 use super::Asked;
 use super::aftermath::{Failures, recount};
-use crate::commands::job::recorded::recorded;
+use crate::commands::job::recorded::{find_unchanged, recorded};
 use crate::commands::job::triage::{Extent, Given, TriageRequest, triaged};
 use crate::defects::hunt::unchecked::{Unchecked, read_outcome};
 use crate::defects::store::views::RunFolders;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::Summary;
 use crate::fuzzing::run::{Report, StopReason};
+use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::provision::{Cache, keep_build};
 use msf_support::number::counted;
 use msf_support::stderr::say;
 use msf_support::storage::{RunDirectory, names};
@@ -47,11 +49,24 @@ impl Asked<'_> {
         let directory = RunDirectory::open(root)?;
         let mut summary = report.summary.clone();
         let (begun, mut folders) = (Instant::now(), RunFolders::new(root));
-        if report.reason != StopReason::Interrupted {
+        let mut solvers = find_unchanged(root, self.profiles)?;
+        if report.reason != StopReason::Interrupted && solvers.is_ok() {
             self.triage_and_hunt(&mut folders, &summary, interrupt)?;
             summary.afterwards_seconds += begun.elapsed().as_secs_f64();
+            solvers = find_unchanged(root, self.profiles)?;
         }
-        let failures = recount(&directory, &mut summary, folders.tally())?;
+
+        match &solvers {
+            Err(change) => say!("warning: {change}: the results may mix two builds"),
+            Ok([target, _]) => {
+                let defects = folders.tally().map_or(summary.defects, |it| it.defects);
+                if defects > 0 || !read_outcome(root)?.defects.is_empty() {
+                    keep(target);
+                }
+            }
+        }
+
+        let failures = recount(&directory, &mut summary, folders.tally(), solvers, interrupt)?;
         Ok((summary, failures))
     }
 
@@ -95,6 +110,13 @@ impl Asked<'_> {
         }
         after.tally.nothing_compared().inspect(|why| say!("hunt: {why}"));
         Ok(())
+    }
+}
+
+/// Keeps the build for later nights. They can do without it, so a full cache fails no run.
+fn keep(target: &Solver) {
+    if let Err(error) = Cache::locate().and_then(|cache| keep_build(target, &cache)) {
+        say!("warning: later runs cannot ask this build, because it is not kept: {error}");
     }
 }
 

@@ -1,23 +1,20 @@
 //! What a run takes from the runs that `--known` names, beside their causes: `earlier.json`.
 
+mod findings;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 
 use crate::commands::job::decisions::in_force;
-use crate::commands::job::guard::suite::test_of_finding;
 use crate::commands::job::patterns::patterns_within;
-use crate::commands::job::recorded::{read_store, recorded};
+use crate::commands::job::recorded::{read_standing, read_store, recorded};
 use crate::defects::decisions::Decision;
 use crate::defects::guard::recheck::{KnownDefect, recheck};
-use crate::defects::guard::test::Outcome as Tested;
-use crate::defects::hunt::likeness::Likeness;
-use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::defects::hunt::unchecked::read_outcome;
 use crate::defects::identity::Identity;
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
-use crate::defects::store::import::{self, Scope};
+use crate::defects::store::import::{self, Scope, Standing};
 use crate::defects::store::{Entry, Session, Store};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::read_corpus;
@@ -40,7 +37,7 @@ pub(in crate::commands::job) struct Earlier {
     pub(super) small_scripts: u16,
     #[serde(skip)]
     runs: Vec<Run>,
-    /// The unreduced scripts of the defects that this build has fixed.
+    /// The other scripts of the defects that this build has fixed.
     #[serde(skip)]
     pub(super) beside_fixed: Vec<Script>,
     /// Whether the run has begun with what they left unconfirmed.
@@ -50,33 +47,16 @@ pub(in crate::commands::job) struct Earlier {
     /// Which of their causes are known. With the confirmed ones only, nothing but a regression
     /// fails the job.
     pub(super) scope: Scope,
-    /// Their defects by name.
+    /// Their defects, and their targets' wrong answers, invalid models and crashes, by name.
     pub(super) defects: BTreeMap<String, KnownDefect>,
-    /// Their wrong answers, wrong models and crashes.
-    #[serde(deserialize_with = "read_identities")]
-    findings: Vec<Identity>,
-    /// Those of them that were reduced and showed twice. Only they hide a regression.
-    #[serde(deserialize_with = "read_identities")]
-    pub(super) settled: Vec<Identity>,
-    /// The folders of their defects, and of their targets' settled findings, by name.
+    /// The findings about their references.
+    of_references: BTreeSet<Identity>,
+    /// The folders of their defects and findings, by name.
     #[serde(skip)]
     folders: BTreeMap<String, PathBuf>,
-}
-
-/// Before format 8, a finding was stored as its shape and its likeness.
-fn read_identities<'de, D: Deserializer<'de>>(stored: D) -> Result<Vec<Identity>, D::Error> {
-    #[derive(Deserialize)]
-    #[serde(untagged)]
-    enum Stored {
-        Pair(String, Option<Likeness>),
-        Whole(Identity),
-    }
-
-    let convert = |it| match it {
-        Stored::Pair(shape, likeness) => Identity::of_likeness(&shape, likeness.as_ref()),
-        Stored::Whole(identity) => identity,
-    };
-    Ok(Vec::deserialize(stored)?.into_iter().map(convert).collect())
+    /// The build that is the later run's target; `None` of a wrapper script.
+    #[serde(skip)]
+    build: Option<String>,
 }
 
 #[derive(Debug)]
@@ -88,6 +68,8 @@ struct Run {
     blocks: Option<u64>,
     /// Whether it has tried what the runs before it left unconfirmed.
     has_taken_over: bool,
+    /// Whether it has left a crash or a contradiction that no summary has judged.
+    has_open_faults: bool,
 }
 
 impl Earlier {
@@ -97,6 +79,7 @@ impl Earlier {
             parts_at(whole_record(path))?.iter().try_for_each(|part| earlier.add(part))?;
         }
         earlier.runs.order_by_key(|run| run.started_at);
+        earlier.defects.retain(|_, it| scope == Scope::Unrefuted || !it.was_no_regression);
         earlier.takes_over = scope == Scope::Confirmed && !earlier.runs.is_empty();
         Ok(earlier)
     }
@@ -112,7 +95,7 @@ impl Earlier {
     }
 
     pub(super) fn write(&self, run: &RunDirectory) -> anyhow::Result<()> {
-        let has_results = !self.defects.is_empty() || !self.findings.is_empty();
+        let has_results = !self.defects.is_empty() || !self.of_references.is_empty();
         if has_results || self.had_seeds || self.scope != Scope::default() {
             run.write(names::EARLIER, &serde_json::to_vec_pretty(self)?)?;
         }
@@ -124,44 +107,44 @@ impl Earlier {
 
     fn add(&mut self, part: &Part) -> anyhow::Result<()> {
         match part.kind {
-            PathKind::Hunt => return self.add_hunt(&part.path),
-            PathKind::Run => self.add_run(&part.path)?,
-            PathKind::Triage => {}
-            _ => return Ok(()),
+            PathKind::Run => self.add_run(&part.path),
+            PathKind::Hunt => self.add_findings_of_hunt(&part.path),
+            PathKind::Triage => self.add_findings_of_triage(&part.path),
+            _ => Ok(()),
         }
-        part.hunt()?.iter().try_for_each(|hunt| self.add(hunt))
-    }
-
-    fn add_hunt(&mut self, path: &Path) -> anyhow::Result<()> {
-        let found = read_json::<Outcome>(&path.join(hunt_names::HUNT))?.unwrap_or_default().defects;
-        let settled = found.iter().filter(|it| it.is_settled());
-        add_new(&mut self.findings, found.iter().map(Identity::of_finding));
-        add_new(&mut self.settled, settled.map(Identity::of_finding));
-        Ok(())
     }
 
     fn add_run(&mut self, path: &Path) -> anyhow::Result<()> {
         let taken = Earlier::read(path)?;
-        for (name, defect) in taken.defects {
-            if self.defects.get(&name).is_none_or(|it| it.checks < defect.checks) {
-                self.defects.insert(name, defect);
-            }
+        let standing = read_standing(path, None)?;
+        let summary = read_summary(path)?;
+        let aftermath = summary.as_ref().map(|it| &it.aftermath);
+
+        // A night without a summary has told nobody that a fixed defect is back.
+        let has_summary =
+            standing.reported.is_none() || aftermath.is_some_and(|it| it.reported.is_some());
+        if has_summary {
+            taken.defects.into_iter().for_each(|(name, defect)| self.add_defect(name, defect));
+            self.of_references.extend(taken.of_references);
+            self.add_findings_of_run(path, &standing)?;
         }
-        add_new(&mut self.findings, taken.findings);
-        add_new(&mut self.settled, taken.settled);
+
+        let name = |number: &str| format!("defect {number} of {}", path.display());
+        let defects = rendered::list(&path.join(names::DEFECTS));
+        self.folders.extend(defects.map(|(number, folder)| (name(&number), folder)));
 
         let (config, Environment { started_at, .. }) = recorded(path)?;
         self.had_seeds |= taken.had_seeds || config.seeds.is_some();
-        self.add_folders(path, &config.target)?;
-
-        let summary = read_summary(path)?;
         self.runs.push(Run {
             root: path.to_owned(),
             generator: config.generator,
             started_at,
             blocks: read_last_row::<BlocksRow>(&path.join(names::BLOCKS))?.map(|row| row.blocks),
             has_taken_over: taken.takes_over && summary.as_ref().is_some_and(Summary::is_final),
+            has_open_faults: !has_summary
+                || aftermath.is_some_and(|it| it.unchecked_fault.is_some()),
         });
+
         // TOML has no larger numbers.
         self.next_seed = self.next_seed.max(Some(config.seed.wrapping_add(1) % (1 << 63)));
         let generations = summary.map_or(0, |summary| summary.generations);
@@ -173,18 +156,20 @@ impl Earlier {
         Ok(())
     }
 
-    fn add_folders(&mut self, run: &Path, target: &str) -> anyhow::Result<()> {
-        let name = |what, number: &str| format!("{what} {number} of {}", run.display());
-        let defects = rendered::list(&run.join(names::DEFECTS));
-        self.folders.extend(defects.map(|(number, folder)| (name("defect", &number), folder)));
+    /// The record that most runs have tried is the latest.
+    fn add_defect(&mut self, name: String, mut defect: KnownDefect) {
+        let Some(other) = self.defects.get_mut(&name) else {
+            self.defects.insert(name, defect);
+            return;
+        };
 
-        for finding in read_outcome(run)?.defects {
-            if finding.is_settled() && finding.accuses_one_of(&[target.to_owned()]) {
-                let folder = finding.folder(&run.join(names::HUNT));
-                self.folders.insert(name("finding", &finding.number), folder);
-            }
+        if other.checks < defect.checks {
+            std::mem::swap(other, &mut defect);
         }
-        Ok(())
+        // Format 8 passes on no build, but the finding's own folder may name one.
+        if other.identity.as_ref().is_none_or(|it| it.build.is_none()) {
+            other.identity = defect.identity.or(other.identity.take());
+        }
     }
 
     /// The names and texts of the scripts that a run with this generator begins with. The latest
@@ -203,33 +188,50 @@ impl Earlier {
     /// The slow scripts that the scope leaves to this run, those of the latest run first.
     pub(super) fn unconfirmed(&self) -> anyhow::Result<Vec<Script>> {
         let mut scripts = Vec::new();
-        for store in self.read_unfinished() {
-            scripts.extend(import::unconfirmed(&store?).iter().map(Script::compacted));
+        for run in self.list_unfinished() {
+            let (store, standing) = self.read_work(run)?;
+            scripts.extend(import::unconfirmed(&store, &standing).iter().map(Script::compacted));
+        }
+        Ok(scripts)
+    }
+
+    /// The crashes and contradictions that those runs have not judged.
+    pub(super) fn list_open_faults(&self) -> anyhow::Result<Vec<Script>> {
+        let mut scripts = Vec::new();
+        for run in self.list_unfinished().filter(|it| it.has_open_faults) {
+            let store = read_store(&run.root)?;
+            scripts.extend(store.list_faults().map(|(it, _)| it.script().compacted()));
         }
         Ok(scripts)
     }
 
     /// Adds the slow templates that the scope leaves to this run.
     pub(super) fn take_over_templates(&self, store: &mut Store) -> anyhow::Result<()> {
-        for other in self.read_unfinished() {
-            import::unconfirmed_templates(store, &other?);
+        for run in self.list_unfinished() {
+            let (other, standing) = self.read_work(run)?;
+            import::unconfirmed_templates(store, &other, &standing);
         }
         Ok(())
     }
 
-    /// The stores whose work this run takes over, the latest first.
-    fn read_unfinished(&self) -> impl Iterator<Item = anyhow::Result<Store>> {
+    /// The runs whose work this run takes over, the latest first.
+    fn list_unfinished(&self) -> impl Iterator<Item = &Run> {
         let first = self.runs.iter().rposition(|run| run.has_taken_over).unwrap_or(0);
-        let runs = self.runs[first..].iter().rev().filter(|_| self.takes_over);
-        runs.map(|run| read_store(&run.root))
+        self.runs[first..].iter().rev().filter(|_| self.takes_over)
     }
 
+    fn read_work(&self, run: &Run) -> anyhow::Result<(Store, Standing)> {
+        Ok((read_store(&run.root)?, read_standing(&run.root, self.build.as_deref())?))
+    }
+
+    /// Tries the known defects and findings on the target.
     pub(super) fn recheck(
         &mut self,
         store: &mut Store,
         session: &Session,
         interrupt: &Interrupt,
     ) -> anyhow::Result<()> {
+        self.build = session.builds.name_own().map(str::to_owned);
         let before = std::mem::take(&mut self.defects);
         self.defects = recheck(&before, store, session, interrupt)?;
 
@@ -253,8 +255,13 @@ impl Earlier {
             self.defects.get(name).is_some_and(|it| it.fixed)
                 && !before.get(name).is_some_and(|it| it.fixed)
         };
-        let fixed = store.entries().iter().filter(|it| is_newly_fixed(&it.found.name));
-        let reduced: Vec<&Script> = fixed.map(Entry::script).collect();
+        let fixed: Vec<&Entry> =
+            store.entries().iter().filter(|it| is_newly_fixed(&it.found.name)).collect();
+        let examples =
+            fixed.iter().filter(|it| it.found.is_further_example && it.growing().is_none());
+        self.beside_fixed.extend(examples.map(|it| it.script().compacted()));
+
+        let reduced: Vec<&Script> = fixed.into_iter().map(Entry::script).collect();
         if !reduced.is_empty() {
             for run in &self.runs {
                 self.beside_fixed
@@ -264,60 +271,20 @@ impl Earlier {
         Ok(())
     }
 
-    /// Tries the earlier findings on the target. One that is fixed hides no new one, and one that
-    /// cannot be tried keeps its state.
-    fn recheck_findings(
-        &mut self,
-        before: &BTreeMap<String, KnownDefect>,
-        session: &Session,
-        interrupt: &Interrupt,
-    ) -> anyhow::Result<()> {
-        for (name, folder) in self.folders.iter().filter(|(it, _)| it.starts_with("finding")) {
-            let test = test_of_finding(folder, interrupt).ok().flatten();
-            let Some((test, (identity, cause))) = test.zip(Identity::read_titled(folder)) else {
-                continue;
-            };
-
-            let was_fixed = before.get(name).is_some_and(|it| it.fixed);
-            let fixed = match test.run(&session.target, interrupt)?.outcome {
-                Tested::Error => was_fixed,
-                outcome => outcome == Tested::Pass,
-            };
-            if fixed {
-                self.findings.retain(|it| !it.is_same_as(&identity));
-                self.settled.retain(|it| !it.is_same_as(&identity));
-            }
-
-            let returned = was_fixed && !fixed;
-            let script =
-                if returned { std::fs::read_to_string(&test.file)? } else { String::new() };
-            let checks = before.get(name).map_or(0, |it| it.checks) + 1;
-            let known = KnownDefect {
-                cause,
-                fixed,
-                returned,
-                script,
-                checks,
-                identity: Some(identity),
-                ..KnownDefect::default()
-            };
-            self.defects.insert(name.clone(), known);
-        }
-        Ok(())
-    }
-
-    /// The patterns that the runs have learned only from defects which must hide nothing: fixed
-    /// ones, and those ranked last if only a regression fails the job. It follows
-    /// [`Self::recheck`].
+    /// The patterns of the runs that must hide nothing. A fixed defect loses its own. If only a
+    /// regression fails the job, a pattern holds only in the build in which its defect was one.
+    /// This follows [`Self::recheck`].
     pub(super) fn outdated_patterns(&self, store: &Store) -> anyhow::Result<BTreeSet<String>> {
+        let is_strict = self.scope == Scope::Confirmed;
         let mut outdated = Vec::new();
         let mut standing = Vec::new();
         for entry in store.entries() {
             let Some(defect) = self.defects.get(&entry.found.name) else { continue };
-            let is_ranked_last = defect.doubt.is_some() && self.scope == Scope::Confirmed;
-            if defect.fixed || is_ranked_last { &mut outdated } else { &mut standing }.push(entry);
+            let has_build = self.build.is_some() && entry.found.judged_in == self.build;
+            let holds = !is_strict || (has_build && defect.doubt.is_none());
+            if holds && !defect.fixed { &mut standing } else { &mut outdated }.push(entry);
         }
-        if outdated.is_empty() {
+        if outdated.is_empty() && !is_strict {
             return Ok(BTreeSet::new());
         }
 
@@ -325,13 +292,14 @@ impl Earlier {
         let mut patterns = patterns_within(&roots, self.scope)?;
         patterns.retain(|pattern| {
             let has_it = |entry: &&Entry| pattern.occurs(entry.script());
-            outdated.iter().any(has_it) && !standing.iter().any(has_it)
+            (is_strict || outdated.iter().any(has_it)) && !standing.iter().any(has_it)
         });
         Ok(patterns.iter().map(ToString::to_string).collect())
     }
 
+    /// A fix has ended any decision on these.
     pub(super) fn returned(&self) -> impl Iterator<Item = (&String, &KnownDefect)> {
-        self.defects.iter().filter(|(_, it)| it.returned && find_decision(it).is_none())
+        self.defects.iter().filter(|(_, it)| it.returned)
     }
 
     /// The defects that have returned, and not by luck: the file of each in the run's folder, and
@@ -342,29 +310,17 @@ impl Earlier {
             .map(|(number, (name, it))| (format!("{}/{number:03}.smt2", names::RETURNED), name, it))
     }
 
-    pub(super) fn has_finding(&self, finding: &Defect) -> bool {
-        has(&self.findings, finding)
+    /// Whether a night has found the defect of a decision fixed. A decision on its return names
+    /// another build, and stands.
+    pub(in crate::commands::job) fn has_ended(&self, decision: &Decision) -> bool {
+        let fixed = self.defects.values().filter(|it| it.was_ever_fixed);
+        fixed
+            .filter_map(|it| it.identity.as_ref())
+            .any(|it| it.build == decision.cause.build && it.is_same_as(&decision.cause))
     }
 
-    pub(in crate::commands::job) fn has_settled(&self, finding: &Defect) -> bool {
-        has(&self.settled, finding)
+    /// What is decided on a defect of an earlier run.
+    pub(super) fn find_decision(&self, defect: &KnownDefect) -> Option<&'static Decision> {
+        in_force().find(defect.identity.as_ref()?).filter(|it| !self.has_ended(it))
     }
-}
-
-fn has(known: &[Identity], finding: &Defect) -> bool {
-    let identity = Identity::of_finding(finding);
-    known.iter().any(|it| it.is_same_as(&identity))
-}
-
-fn add_new(all: &mut Vec<Identity>, further: impl IntoIterator<Item = Identity>) {
-    for identity in further {
-        if !all.contains(&identity) {
-            all.push(identity);
-        }
-    }
-}
-
-/// What is decided on a defect of an earlier run.
-pub(super) fn find_decision(defect: &KnownDefect) -> Option<&'static Decision> {
-    in_force().find(defect.identity.as_ref()?)
 }

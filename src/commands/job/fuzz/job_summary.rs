@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::Path;
 
-use super::earlier::{Earlier, find_decision};
+use super::earlier::Earlier;
 use super::news::New;
 use crate::commands::gate::Gate;
+use crate::commands::job::recorded::JOB_SUMMARY;
 use crate::defects::guard::recheck::KnownDefect;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::import::Scope;
@@ -25,22 +26,19 @@ const MOST_SHOWN: usize = 4096;
 /// So few changed functions tell where a regression lies.
 const MOST_NAMED: usize = 10;
 
-/// Writes both. `news` come in the order in which they are shown, and leave out so many `unreduced`
-/// wrong results.
+/// Writes both. `news` come in the order in which they are shown.
 pub(super) fn write(
     run: &RunDirectory,
     summary: &Summary,
     news: &[New],
-    unreduced: usize,
-    has_unchecked_fault: bool,
+    doubts: &[String],
     earlier: &Earlier,
 ) -> anyhow::Result<()> {
-    let (marked, news): (Vec<&New>, Vec<&New>) =
-        news.iter().partition(|it| it.find_decision().is_some());
+    let (marked, news): (Vec<&New>, Vec<&New>) = news.iter().partition(|it| it.decision.is_some());
     let news = &news[..];
 
     let short = |text: &str| with_short_names(text, &[&summary.target, &summary.reference]);
-    let incomplete = sum_up_search(run.root(), summary, has_unchecked_fault).why_incomplete();
+    let incomplete = sum_up_search(run.root(), summary, doubts).why_incomplete();
     let search = match incomplete.clone() {
         Some(why) => Outcome::Failed { why, text: String::new() },
         None if summary.is_final() => Outcome::Passed,
@@ -51,21 +49,14 @@ pub(super) fn write(
         text: heading(summary, &describe_tried(run.root(), summary), news, earlier),
         cases: Vec::new(),
     };
-    page.text.extend(incomplete.map(|why| format!("\n**No pass**, because {why}.\n")));
-    page.text.extend(unexamined(summary, unreduced));
+    page.text.extend(incomplete.map(|why| format!("\n**No pass**, because {}.\n", plain(&why))));
+    page.text.extend(unexamined(summary));
     page.case("search", search);
     for new in news.iter().filter(|it| it.no_regression.is_none()) {
         page.failure(&format!("New {}", new.name), new);
     }
     for (file, name, KnownDefect { cause, .. }) in earlier.regressed() {
-        let again = New {
-            name: name.clone(),
-            why: cause.clone(),
-            symptom: None,
-            script: run.path(&file),
-            example: None,
-            no_regression: None,
-        };
+        let again = New::named(name.clone(), cause.clone(), run.path(&file));
         page.failure(&format!("Fails again, {}", plain(name)), &again);
     }
     page.others(news, earlier.scope);
@@ -75,24 +66,24 @@ pub(super) fn write(
     }
     page.known(earlier);
     page.coverage();
-    run.write("summary.md", short(&page.text).as_bytes())?;
+    run.write(JOB_SUMMARY, short(&page.text).as_bytes())?;
     Ok(run.write("junit.xml", short(&junit("fuzz", &page.cases)).as_bytes())?)
 }
 
-/// A search has no end, so what its budget leaves unexamined is no gap. But it does not pass
-/// if it has seen the target fail, and its time has ended before any finding.
-pub(super) fn sum_up_search(run: &Path, summary: &Summary, has_unchecked_fault: bool) -> Gate {
+/// A search has no end, so what its budget leaves unexamined is no gap. But any of these `doubts`
+/// is one.
+pub(super) fn sum_up_search(run: &Path, summary: &Summary, doubts: &[String]) -> Gate {
     let has_checked =
         summary.evaluations > summary.invalid || count_templates(run).is_some_and(|it| it > 0);
 
     let gap = if summary.stop_reason == StopReason::Crashes.name() {
         Some("a solver crashes on nearly all scripts, which ended the search")
-    } else if has_unchecked_fault {
-        Some("the budget has left a crash or a contradiction unchecked, which --resume checks")
     } else {
-        (!has_checked).then_some("the search ended before the target had run any script")
+        (!has_checked && doubts.is_empty())
+            .then_some("the search ended before the target had run any script")
     };
-    Gate { has_found: false, has_checked, gaps: gap.into_iter().map(str::to_owned).collect() }
+    let gaps = gap.map(str::to_owned).into_iter().chain(doubts.iter().cloned()).collect();
+    Gate { has_found: false, has_checked, gaps }
 }
 
 fn count_templates(run: &Path) -> Option<u64> {
@@ -194,24 +185,28 @@ impl Page<'_> {
     fn marked(&mut self, marked: &[&New]) {
         self.text.extend(marked.first().map(|_| "\n## Marked defects\n\n"));
         for new in marked {
-            let decision = new.find_decision().map_or_default(ToString::to_string);
+            let decision = new.decision.map_or_default(ToString::to_string);
             let _ = writeln!(self.text, "- {}: {} ({})", new.name, new.why, plain(&decision));
             self.case(&new.name, Outcome::Skipped(decision));
         }
     }
 
     fn known(&mut self, earlier: &Earlier) {
-        let others = earlier
-            .defects
-            .iter()
-            .filter(|(_, it)| !it.has_regressed() || find_decision(it).is_some());
-        for (place, (name, defect)) in others.enumerate() {
+        let mut listed: Vec<(&String, &KnownDefect)> = Vec::new();
+        for (name, defect) in earlier.defects.iter().filter(|(_, it)| !it.has_regressed()) {
+            if !listed.iter().any(|(_, it)| repeats(defect, it)) {
+                listed.push((name, defect));
+            }
+        }
+
+        for (place, (name, defect)) in listed.into_iter().enumerate() {
             let KnownDefect { cause, fixed, returned, .. } = defect;
-            let decision = find_decision(defect).map(|it| format!("; {}", plain(&it.to_string())));
+            let decision =
+                earlier.find_decision(defect).map(|it| format!("; {}", plain(&it.to_string())));
             let heading = if place == 0 { "\n## Known defects\n\n" } else { "" };
             let state = match (fixed, returned) {
                 (true, _) => "**fixed**",
-                (_, true) if decision.is_none() => "fails again, but is no proven regression",
+                (_, true) => "fails again, but is no proven regression",
                 _ => "still fails",
             };
             let _ = writeln!(
@@ -244,10 +239,17 @@ impl Page<'_> {
     }
 }
 
+/// Whether two nights have met one finding, and it has one state now.
+fn repeats(one: &KnownDefect, other: &KnownDefect) -> bool {
+    let identities = one.identity.as_ref().zip(other.identity.as_ref());
+    one.is_finding()
+        && (one.fixed, one.returned) == (other.fixed, other.returned)
+        && identities.is_some_and(|(ours, theirs)| theirs.covers(ours))
+}
+
 /// One line on what the run has not listed.
-fn unexamined(summary: &Summary, unreduced: usize) -> Option<String> {
+fn unexamined(summary: &Summary) -> Option<String> {
     let counts = [
-        (unreduced as u64, "unreduced wrong result"),
         (summary.refuted, "dismissed candidate"),
         (summary.candidates, "further candidate"),
         (summary.aftermath.unjudged_suspects.unwrap_or(0), "unchecked answer"),

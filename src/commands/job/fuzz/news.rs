@@ -2,12 +2,14 @@
 //! than the reference in it.
 
 use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
 
 use serde::Deserialize;
 
-use super::earlier::Earlier;
-use crate::commands::job::decisions::in_force;
+use crate::commands::job::excuses::{Excuses, Hearings, read_scripts};
+use crate::defects::builds::Harm;
 use crate::defects::decisions::Decision;
+use crate::defects::excuse::{Failure, Trial};
 use crate::defects::hunt::findings::Details;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
@@ -15,9 +17,11 @@ use crate::defects::identity::{Identity, group_by_cause};
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::performance::Confirmed;
+use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::support::Support;
 use crate::defects::reports::{CauseReport, Doubt};
 use crate::defects::results::script_files_of;
+use crate::defects::store::Suspect;
 use crate::defects::store::views::REPORT_JSON;
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
 use msf_support::markdown::{code, plain};
@@ -25,10 +29,14 @@ use msf_support::order::Order;
 use msf_support::storage::{RunDirectory, names, read_json};
 
 const FINDING: &str = "finding";
+/// The suspects that the budget has left may take so long to prove old.
+const TIME_FOR_UNCHECKED: Duration = Duration::from_mins(1);
 
 /// A new defect or finding.
 pub(super) struct New {
     pub(super) name: String,
+    /// The names of the other findings that it stands for.
+    pub(super) alike: Vec<String>,
     /// Its cause, as Markdown.
     pub(super) why: String,
     /// What target and reference do, as Markdown, unless the cause says it.
@@ -38,23 +46,38 @@ pub(super) struct New {
     pub(super) example: Option<String>,
     /// `None` of a regression.
     pub(super) no_regression: Option<&'static str>,
+    pub(super) decision: Option<&'static Decision>,
 }
 
 impl New {
+    /// A regression, without further words.
+    pub(super) fn named(name: String, why: String, script: PathBuf) -> Self {
+        New {
+            name,
+            alike: Vec::new(),
+            why,
+            symptom: None,
+            script,
+            example: None,
+            no_regression: None,
+            decision: None,
+        }
+    }
+
     pub(super) fn is_finding(&self) -> bool {
         self.name.starts_with(FINDING)
     }
-
-    pub(super) fn find_decision(&self) -> Option<&'static Decision> {
-        in_force().find_in(self.script.parent()?)
-    }
 }
 
-/// The labels of a run's solvers.
+/// A run whose results are judged.
 #[derive(Clone, Copy)]
-pub(super) struct Pair<'a> {
-    pub(super) target: &'a str,
-    pub(super) reference: &'a str,
+pub(super) struct Night<'a> {
+    pub(super) run: &'a RunDirectory,
+    pub(super) hearings: Hearings<'a>,
+    pub(super) excuses: Excuses<'a>,
+    pub(super) reference_label: &'a str,
+    /// `None` if a solver has changed since the run began.
+    pub(super) reference: Option<&'a dyn Prover>,
 }
 
 /// What is needed of a defect's report. A folder of format 1 or 2 has none of it.
@@ -68,7 +91,7 @@ struct Report {
 }
 
 impl Report {
-    fn why_no_regression(&self, pair: Pair<'_>) -> Option<&'static str> {
+    fn why_no_regression(&self, reference: &str) -> Option<&'static str> {
         let confirmed = self.confirmed.as_ref()?;
         let support = self.cause.as_ref().map_or(Support::Standard, |it| it.support);
         let is_hard = self.cause.as_ref().is_some_and(|it| it.doubt == Some(Doubt::Search));
@@ -77,36 +100,118 @@ impl Report {
             return Some(doubt.reason());
         }
 
-        let is_of_further = self.comparison.is_none() && confirmed.reference != pair.reference;
+        let is_of_further = self.comparison.is_none() && confirmed.reference != reference;
         is_of_further.then_some("only a further reference answers it")
     }
 }
 
-/// The confirmed defects, in the order of their list.
-pub(super) fn defects(run: &RunDirectory, pair: Pair<'_>) -> anyhow::Result<Vec<New>> {
-    let mut all = Vec::new();
-    for defect in script_files_of(&[run.root()])? {
-        let file = run.path(names::DEFECTS).join(&defect.name).join(REPORT_JSON);
-        let report: Report = read_json(&file).ok().flatten().unwrap_or_default();
-        let no_regression = report.why_no_regression(pair);
-        let Report { title, cause, .. } = report;
-        let rank = cause.as_ref().map(|it| it.rank);
-        let example = cause.as_ref().and_then(|it| Some(it.growth.as_ref()?.example.clone()));
+impl<'a> Night<'a> {
+    /// The confirmed defects, in the order of their list.
+    pub(super) fn list_defects(self) -> anyhow::Result<Vec<New>> {
+        let mut all = Vec::new();
+        for defect in script_files_of(&[self.run.root()])? {
+            let folder = self.run.path(names::DEFECTS).join(&defect.name);
+            let report: Report =
+                read_json(&folder.join(REPORT_JSON)).ok().flatten().unwrap_or_default();
+            let no_regression = report.why_no_regression(self.reference_label);
+            let Report { title, cause, .. } = report;
 
-        let why = cause.map_or_else(|| "slow".to_owned(), |it| in_brief(&it));
-        let symptom = title.map(|it| plain(&it));
-        let new = New {
-            name: format!("defect {}", defect.name),
-            why,
-            symptom,
-            script: defect.best(),
-            example,
-            no_regression,
-        };
-        all.push((rank, new));
+            let decision = Identity::read(&folder).and_then(|(identity, _)| {
+                let failure = Failure::new(identity, Harm::Slow, || read_scripts([defect.best()]));
+                self.excuses.find_decision(&failure)
+            });
+            let why = cause.as_ref().map_or_else(|| "slow".to_owned(), in_brief);
+            let new = New {
+                symptom: title.map(|it| plain(&it)),
+                example: cause.as_ref().and_then(|it| Some(it.growth.as_ref()?.example.clone())),
+                no_regression,
+                decision,
+                ..New::named(format!("defect {}", defect.name), why, defect.best())
+            };
+            all.push((cause.map(|it| it.rank), new));
+        }
+
+        all.order_by_key(|(rank, _)| *rank);
+        Ok(all.into_iter().map(|(_, new)| new).collect())
     }
-    all.order_by_key(|(rank, _)| *rank);
-    Ok(all.into_iter().map(|(_, new)| new).collect())
+
+    /// Those of these wrong results that no earlier night excuses, with the crashes last. Each is
+    /// judged by itself, and only then are alike ones listed as one.
+    pub(super) fn list_findings(self, found: &[&'a Defect]) -> Vec<New> {
+        let mut judged: Vec<_> =
+            found.iter().filter_map(|it| Some((*it, self.judge(it)?))).collect();
+        // An unreduced script resembles several causes, which it must not join.
+        judged.order_by_key(|(it, _)| (it.kind == FindingKind::Crash, it.size_note.is_some()));
+
+        let mut all: Vec<New> = Vec::new();
+        for group in group_by_cause(judged, |(it, _)| Identity::of_finding(it)) {
+            let start = all.len();
+            for (_, new) in group {
+                let has_its_verdict = |it: &&mut New| {
+                    (it.no_regression, it.decision) == (new.no_regression, new.decision)
+                };
+                match all[start..].iter_mut().find(has_its_verdict) {
+                    Some(first) => first.alike.push(new.name),
+                    None => all.push(new),
+                }
+            }
+        }
+        all
+    }
+
+    /// `None` if an earlier night has reported it.
+    fn judge(self, finding: &'a Defect) -> Option<New> {
+        let failure = self.hearings.describe(finding);
+        if self.excuses.is_known(&failure) {
+            return None;
+        }
+
+        let decision = self.excuses.find_decision(&failure);
+        let no_regression = if failure.identity.is_of_reference {
+            Some("only the reference has it")
+        } else if self.is_shared_by_reference(self.excuses.trial, &failure) {
+            Some("the reference has it too")
+        } else if finding.once {
+            Some("it did not show a second time")
+        } else {
+            is_unsupported(finding, self.hearings.folder).then(|| Doubt::Experimental.reason())
+        };
+
+        let reduced = finding.folder(self.hearings.folder).join(names::REDUCED);
+        let script = failure.find_telling_script().map_or(reduced, Path::to_owned);
+        let name = format!("{FINDING} {}", finding.number);
+        Some(New { no_regression, decision, ..New::named(name, plain(&finding.because), script) })
+    }
+
+    fn is_shared_by_reference(self, trial: Trial<'_>, failure: &Failure<'_>) -> bool {
+        self.reference.is_some_and(|it| trial.is_shared_by(it, failure))
+    }
+
+    /// The first suspect on which the target has failed, and which is neither checked nor shown to
+    /// be old by a run.
+    pub(super) fn find_unchecked_fault(self) -> Option<String> {
+        let Hearings { store, target, build, .. } = self.hearings;
+        let store = store?;
+        let deadline = Instant::now() + TIME_FOR_UNCHECKED;
+
+        self.excuses.trial.interrupt.until(Some(deadline), |interrupt| {
+            let trial = Trial { interrupt, ..self.excuses.trial };
+            let excuses = Excuses { trial, ..self.excuses };
+            let is_open = |&(suspect, kind): &(&Suspect, FindingKind)| {
+                let script = suspect.script();
+                let identity = Identity::of_suspect(kind, target, &script).in_build(build);
+                let scripts = || Some(vec![(self.run.path(&suspect.name), script)]);
+                let failure = Failure::new(identity, Harm::Wrong(kind), scripts);
+
+                !excuses.is_known(&failure)
+                    && excuses.find_decision(&failure).is_none()
+                    && !self.is_shared_by_reference(trial, &failure)
+            };
+
+            let mut unchecked = store.list_faults().filter(|(it, _)| !store.has_heard(it));
+            unchecked.find(is_open).map(|(it, _)| it.name.clone())
+        })
+    }
 }
 
 fn in_brief(cause: &CauseReport) -> String {
@@ -124,48 +229,6 @@ fn in_brief(cause: &CauseReport) -> String {
         .join("; ")
 }
 
-/// The wrong results among a hunt's findings, with the crashes last. Alike ones are one, whichever
-/// of the two solvers has them.
-pub(super) fn findings(
-    hunt: &Path,
-    found: &[&Defect],
-    pair: Pair<'_>,
-    earlier: &Earlier,
-) -> Vec<New> {
-    let open = found.iter().copied().filter(|it| !may_be_known(it, earlier));
-    let mut groups = group_by_cause(open, |it| Identity::of_finding(it).without_solvers());
-    groups.order_by_key(|group| group[0].kind == FindingKind::Crash);
-    let new = |group: &Vec<&Defect>| {
-        let is_in = |finding: &Defect, solver: &str| finding.solvers.iter().any(|it| it == solver);
-        let own = group.iter().find(|it| is_in(it, pair.target));
-        let first = own.unwrap_or(&group[0]);
-        let script = first.folder(hunt).join(names::REDUCED);
-        let no_regression = match own {
-            None => Some("only the reference has it"),
-            Some(own)
-                if group.iter().any(|it| is_in(it, pair.reference))
-                    || fails_alike(own, hunt, pair) =>
-            {
-                Some("the reference has it too")
-            }
-            Some(_) if group.iter().all(|it| it.once) => Some("it did not show a second time"),
-            Some(_) if group.iter().all(|it| is_unsupported(it, hunt)) => {
-                Some(Doubt::Experimental.reason())
-            }
-            Some(_) => None,
-        };
-        New {
-            name: format!("{FINDING} {}", first.number),
-            why: plain(&first.because),
-            symptom: None,
-            script,
-            example: None,
-            no_regression,
-        }
-    };
-    groups.iter().map(new).collect()
-}
-
 fn read_record(finding: &Defect, hunt: &Path) -> Option<Details> {
     read_json(&finding.folder(hunt).join(FINDING_JSON)).ok().flatten()
 }
@@ -178,100 +241,4 @@ fn is_unsupported(finding: &Defect, hunt: &Path) -> bool {
     let text = std::fs::read_to_string(finding.folder(hunt).join(names::REDUCED));
     let script = parse_lenient(&text.unwrap_or_default(), "", &ParseOptions::default());
     script.is_ok_and(|script| Support::of(&script) == Support::Experimental)
-}
-
-/// Whether the reference did the same wrong thing as the target when all solvers were asked about
-/// the reduced script.
-fn fails_alike(finding: &Defect, hunt: &Path, pair: Pair<'_>) -> bool {
-    let record = read_record(finding, hunt);
-    let of = |solver: &str| record.as_ref()?.testimonies.iter().find(|it| it.solver == solver);
-    of(pair.target).zip(of(pair.reference)).is_some_and(|(target, reference)| match finding.kind {
-        FindingKind::Crash => reference.crash().is_some(),
-        kind if kind.is_about_model() => reference.model_is_wrong(),
-        _ => reference.answers == target.answers,
-    })
-}
-
-/// An unreduced finding may have any known cause of its kind.
-pub(super) fn may_be_known(finding: &Defect, earlier: &Earlier) -> bool {
-    let identity = Identity::of_finding(finding);
-    let mut known = earlier.settled.iter().chain(in_force().all().iter().map(|it| &it.cause));
-
-    earlier.has_settled(finding)
-        || (finding.is_unreduced() && known.any(|it| it.has_kind_of(&identity)))
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-    use crate::defects::oracle::worth::ModelVerdict;
-    use msf_solvers::solver::answer::Answer;
-
-    fn finding(number: &str, solver: &str, operator: &str) -> Defect {
-        serde_json::from_value(json!({
-            "number": number, "kind": "invalid-model", "solvers": [solver], "because": "",
-            "evidence": [], "seed": "", "instance": 0, "times": 1, "bytes": 1, "lines": 1,
-            "bytes_before": 1,
-            "likeness": {
-                "direction": "wrong-model",
-                "solvers": [solver],
-                "about": { "operators": [operator] }
-            },
-        }))
-        .expect("a finding")
-    }
-
-    #[test]
-    fn a_wrong_result_is_listed_once_and_is_a_regression_only_if_the_reference_lacks_it() {
-        let unreduced = Defect { size_note: Some(String::new()), ..finding("6", "new", "abs") };
-        let all = [
-            ("1", "old", "div"),
-            ("2", "new", "div"),
-            ("3", "new", "mod"),
-            ("4", "new", "mod"),
-            ("5", "old", "+"),
-            ("7", "new", "*"),
-        ]
-        .map(|(number, solver, operator)| finding(number, solver, operator));
-        let found: Vec<&Defect> = all.iter().chain([&unreduced]).collect();
-        let hunt = tempfile::tempdir().expect("a folder");
-        let wrong = |solver| {
-            json!({
-                "solver": solver, "version": "", "command": "", "answers": ["sat"], "model": "",
-                "verdict": ModelVerdict::None, "own_check": Answer::InvalidModel(String::new()),
-                "check_seconds": 0.0,
-                "timed": {
-                    "answer": Answer::Sat,
-                    "cpu_seconds": 0.0,
-                    "wall_seconds": 0.0,
-                    "peak_memory_bytes": 0
-                },
-            })
-        };
-        let folder = all[5].folder(hunt.path());
-        std::fs::create_dir_all(&folder).expect("a folder");
-        std::fs::write(
-            folder.join(FINDING_JSON),
-            json!({ "testimonies": [wrong("new"), wrong("old")] }).to_string(),
-        )
-        .expect("a file");
-        let news = findings(
-            hunt.path(),
-            &found,
-            Pair { target: "new", reference: "old" },
-            &Earlier::default(),
-        );
-        assert_eq!(
-            news.iter().map(|it| (it.name.as_str(), it.no_regression)).collect::<Vec<_>>(),
-            [
-                ("finding 2", Some("the reference has it too")),
-                ("finding 3", None),
-                ("finding 5", Some("only the reference has it")),
-                ("finding 7", Some("the reference has it too")),
-                ("finding 6", None)
-            ]
-        );
-    }
 }

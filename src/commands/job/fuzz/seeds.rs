@@ -11,6 +11,7 @@ use crate::commands::job::input;
 use crate::defects::oracle::model::remove_own_limits;
 use crate::defects::results::scripts_at;
 use crate::fuzzing::config::RunConfig;
+use crate::fuzzing::screen::INHERITED;
 use msf_smt::operator::seed::{is_plain_query, normalise_seed};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
@@ -171,16 +172,25 @@ pub(super) fn of_earlier(
     fragment: &Fragment,
     console: &Console,
 ) -> anyhow::Result<Vec<(String, Script)>> {
-    let unconfirmed =
-        (1..).map(|number| format!("unconfirmed-{number:03}.smt2")).zip(earlier.unconfirmed()?);
     let corpus =
         if config.wants_blocks() { earlier.corpus(&config.generator)? } else { Vec::new() };
-    let beside_fixed =
-        (1..).map(|number| format!("fixed-{number:03}.smt2")).zip(earlier.beside_fixed.clone());
-    let parts: [(Vec<_>, _); 3] = [
-        (beside_fixed.collect(), "of fixed defects, which may still be slow"),
-        (unconfirmed.collect(), "that the runs of --known left unconfirmed"),
-        (corpus.iter().flat_map(recorded).collect(), "from the corpus of --known"),
+    let corpus =
+        corpus.iter().flat_map(recorded).map(|(name, it)| (format!("{INHERITED}{name}"), it));
+    let number = |start: &str, scripts: Vec<Script>| {
+        (1..).map(|number| format!("{start}-{number:03}.smt2")).zip(scripts).collect()
+    };
+
+    let fixed = number(&format!("{INHERITED}fixed"), earlier.beside_fixed.clone());
+    let unconfirmed = number(&format!("{INHERITED}unconfirmed"), earlier.unconfirmed()?);
+    let parts: [(Vec<_>, _); 4] = [
+        // These run to the limit as a user's seeds do, or a late crash would be lost.
+        (
+            number("unchecked", earlier.list_open_faults()?),
+            "on which the runs of --known have failed",
+        ),
+        (fixed, "of fixed defects, which may still be slow"),
+        (unconfirmed, "that the runs of --known left unconfirmed"),
+        (corpus.collect(), "from the corpus of --known"),
     ];
     let mut seeds = Vec::new();
     for (mut scripts, origin) in parts {

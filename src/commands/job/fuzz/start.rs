@@ -136,7 +136,9 @@ pub(crate) fn begin(
     let (notes, lines, environment) = (roles.notes.clone(), roles.lines(), roles.environment(jobs));
     let mut bench = roles.into_bench(&config, jobs)?;
     let mut store = Store::new(out, bench.session.setting());
-    asked.known.iter().try_for_each(|path| add_known(&mut store, path, asked.scope))?;
+    for path in asked.known {
+        add_known(&mut store, path, asked.scope, bench.session.builds.name_own())?;
+    }
     let mut answers = Answers::default();
     let (general, code) = bench.prepare(&config, &mut answers, interrupt)?;
     config.screening = config

@@ -205,7 +205,9 @@ pub(super) fn store(
     interrupt: &Interrupt,
 ) -> anyhow::Result<Store> {
     let mut store = Store::new(&args.out, session.setting());
-    args.known.iter().try_for_each(|path| add_known(&mut store, path, Scope::Unrefuted))?;
+    for path in &args.known {
+        add_known(&mut store, path, Scope::Unrefuted, session.builds.name_own())?;
+    }
     given.suspects.iter().for_each(|suspect| store.add_suspect(suspect.clone()));
     if args.inputs.len() == 1 {
         inputs.inherit_known(&mut store);

@@ -87,7 +87,11 @@ impl Session {
             Step::Locate => Some(Fact::Located(Box::new(self.locate_growth(growing, work)?))),
             Step::Generalise => Some(Fact::Generalised(None)),
             Step::Explain => self.explain_growth(growing, entry, work)?,
-            Step::Attribute | Step::Check(_) | Step::Narrow | Step::Hear(_) => None,
+            Step::Attribute
+            | Step::Check(_)
+            | Step::Narrow
+            | Step::TryEarlierBuild
+            | Step::Hear(_) => None,
         };
         work.facts.extend(fact);
         Ok(())

@@ -74,7 +74,13 @@ fn second_night(verifier: &str) -> Store {
     judge(&mut first, 0, verifier, 10);
 
     let mut second = of(&[]);
-    import::as_known(&mut second, &first, Path::new("first"), import::Scope::Confirmed);
+    import::as_known(
+        &mut second,
+        &first,
+        Path::new("first"),
+        import::Scope::Confirmed,
+        &import::Standing::default(),
+    );
     second
 }
 
@@ -291,7 +297,7 @@ fn a_good_script_behind_a_lucky_reduced_one_is_left_to_the_next_night() {
     judge(&mut store, 0, "cvc5", 1);
     add_unreduced(&mut store, NUMBER, strings_since("2"));
 
-    assert_eq!(import::unconfirmed(&store), [script(NUMBER)]);
+    assert_eq!(import::unconfirmed(&store, &import::Standing::default()), [script(NUMBER)]);
 }
 
 #[test]

@@ -49,10 +49,10 @@ fn an_unconfirmed_template_becomes_a_candidate_of_the_next_night_and_no_seed() {
     let form = Form::of_template(growing.clone());
     RunFolders::new(root.path()).add(&mut first, candidate, Some(form)).expect("writable");
     first.group();
-    assert_eq!(import::unconfirmed(&first), []);
+    assert_eq!(import::unconfirmed(&first, &import::Standing::default()), []);
 
     let mut second = of(&[]);
-    import::unconfirmed_templates(&mut second, &first);
+    import::unconfirmed_templates(&mut second, &first, &import::Standing::default());
     assert_eq!(second.entries.iter().map(Entry::growing).collect::<Vec<_>>(), [Some(&growing)]);
 }
 

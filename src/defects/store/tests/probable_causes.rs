@@ -109,7 +109,13 @@ fn a_known_change_hides_no_script_with_other_operators() {
     let mut first = of(&[]);
     add_change(&mut first, AT, SPLIT, "2");
     let mut second = of(&[]);
-    import::as_known(&mut second, &first, Path::new("first"), import::Scope::Confirmed);
+    import::as_known(
+        &mut second,
+        &first,
+        Path::new("first"),
+        import::Scope::Confirmed,
+        &import::Standing::default(),
+    );
     let met = add_change(&mut second, AT, SPLIT, "2");
 
     let found = [BOTH, NUMBER].map(|atom| find(&mut second, atom, SPLIT));

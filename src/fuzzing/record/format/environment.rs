@@ -50,4 +50,7 @@ pub(crate) struct SolverRecord {
     /// version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub modified_at: Option<i64>,
+    /// A release's name, or the digest of a build with its libraries. A wrapper script has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub build: Option<String>,
 }

@@ -91,4 +91,11 @@ pub struct Aftermath {
     pub unjudged_suspects: Option<u64>,
     /// The folder of the hunt, below the run directory.
     pub hunt: Option<String>,
+    /// What later nights take as known, such as `defect 001` or `finding 002`. It is missing until
+    /// `summary.md` is written.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reported: Option<Vec<String>>,
+    /// The first suspect on which the target has failed, and which nothing has checked or excused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unchecked_fault: Option<String>,
 }

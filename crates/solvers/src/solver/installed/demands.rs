@@ -52,11 +52,28 @@ impl Solver {
             && "1.3".parse().is_ok_and(|first: Version| self.version >= first)
     }
 
-    /// The same solver under the same name in its safe mode, if it has one.
+    /// The same solver under the same name in its safe mode, if it can be put into one.
     pub fn in_safe_mode(&self) -> Option<Solver> {
-        let mut safe = self.has_safe_mode().then(|| self.clone())?;
+        (self.has_safe_mode() && self.takes_safe_mode()).then(|| self.with_safe_mode())
+    }
+
+    fn with_safe_mode(&self) -> Solver {
+        let mut safe = self.clone();
         safe.profile.arguments.push(SAFE_MODE.to_owned());
-        Some(safe)
+        safe
+    }
+
+    /// A `safe` or `stable` build refuses that option itself, whatever the script is.
+    fn takes_safe_mode(&self) -> bool {
+        let mut known = self.known_commands.lock();
+        *known.entry(SAFE_MODE.to_owned()).or_insert_with(|| {
+            let mut safe = Solver { executor: Arc::new(NewProcess), ..self.with_safe_mode() };
+            safe.spec.options.clear();
+
+            let trivial = "(set-logic ALL)\n(check-sat)\n";
+            let ran = safe.solve(trivial, &Limits::cpu(TRIAL_SECONDS), &Interrupt::new());
+            !ran.is_ok_and(|(answer, _)| answer.is_refusal() || matches!(answer, Answer::Crash(_)))
+        })
     }
 
     /// That mode without the user's options. It refuses most of them, whatever the script is.

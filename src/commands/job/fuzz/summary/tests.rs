@@ -58,6 +58,7 @@ fn a_run_says_what_came_out_where_it_is_and_what_to_do_next() {
         alike_findings: Some(5),
         unjudged_suspects: Some(4),
         hunt: Some("hunt".into()),
+        ..Aftermath::default()
     };
     insta::assert_snapshot!(text(&Summary { aftermath, internal_errors: 1, ..summary() }, false), @r"
     tried 63 scripts in 60 s; stopped by: budget

@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::Context;
 use serde::Deserialize;
 
-use crate::commands::job::fuzz::aftermath::recount;
+use crate::commands::job::fuzz::aftermath::update_summary;
 use crate::commands::job::input::read;
 use crate::defects::guard::culprits::{self, Culprits};
 use crate::defects::guard::history::Verdict;
@@ -13,8 +13,8 @@ use crate::defects::reports::Stopped;
 use crate::defects::results::has_store;
 use crate::defects::store::Store;
 use crate::defects::store::views::{self, JSON, List, RunFolders};
-use crate::fuzzing::record::read_summary;
 use crate::migrations;
+use msf_solvers::solver::process::Interrupt;
 use msf_support::number::counted;
 use msf_support::stderr::progress;
 use msf_support::storage::{RunDirectory, names, read_json, version};
@@ -25,16 +25,25 @@ struct Listed {
     stopped: Option<Stopped>,
 }
 
-pub(super) fn record(verdicts: &[Verdict<'_>]) -> anyhow::Result<()> {
+pub(super) fn record(
+    verdicts: &[Verdict<'_>],
+    profiles: Option<&Path>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<()> {
     let by_store = culprits::by_store(verdicts, &read)?;
     by_store.iter().try_for_each(|(home, culprits)| {
-        update(home, culprits).with_context(|| {
+        update(home, culprits, profiles, interrupt).with_context(|| {
             format!("the first bad commits are not recorded in {}", home.display())
         })
     })
 }
 
-fn update(home: &Path, culprits: &Culprits) -> anyhow::Result<()> {
+fn update(
+    home: &Path,
+    culprits: &Culprits,
+    profiles: Option<&Path>,
+    interrupt: &Interrupt,
+) -> anyhow::Result<()> {
     let run = RunDirectory::is_begun(home).then(|| RunDirectory::open(home)).transpose()?;
     let out = if run.is_some() { home.join(names::TRIAGE) } else { home.to_owned() };
     let _alone = run.is_none().then(|| RunDirectory::claim(home)).transpose()?;
@@ -54,8 +63,8 @@ fn update(home: &Path, culprits: &Culprits) -> anyhow::Result<()> {
     if run.is_none() || (earlier.is_some() && !has_store(&out)) {
         views::write_triage(&store, &list, &out)?;
     }
-    if let Some((run, mut summary)) = run.zip(read_summary(home)?) {
-        recount(&run, &mut summary, folders.tally())?;
+    if let Some(run) = run {
+        update_summary(&run, folders.tally(), profiles, interrupt)?;
     }
     progress!(
         "{}: the first bad commits are recorded; it has {} now. Defects with the same first bad \

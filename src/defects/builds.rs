@@ -1,0 +1,85 @@
+//! Earlier builds of the target, and whether they fail on a script too.
+
+use std::collections::HashMap;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use parking_lot::Mutex;
+
+use super::oracle::OracleError;
+use super::oracle::correctness::FindingKind;
+use super::oracle::judge::Judge;
+use super::oracle::judge::thresholds::still_slower_than;
+use super::oracle::prover::{InstalledProver, Prover};
+use super::oracle::testimony::Testimony;
+use msf_smt::smtlib::script::Script;
+use msf_solvers::solver::installed::Solver;
+use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::provision::{Cache, find_build, name_build};
+
+/// How the target fails on a script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Harm {
+    /// It is slow, or gives up.
+    Slow,
+    Wrong(FindingKind),
+}
+
+/// The target, and those of its earlier builds that the cache has.
+pub(crate) struct Builds {
+    target: InstalledProver,
+    own_name: OnceLock<Option<String>>,
+    earlier: Mutex<HashMap<String, Option<Arc<InstalledProver>>>>,
+}
+
+impl Builds {
+    pub(crate) fn of(target: Solver) -> Self {
+        let target = InstalledProver::new(target);
+        Builds { target, own_name: OnceLock::new(), earlier: Mutex::default() }
+    }
+
+    /// The name of the target's build; `None` of a wrapper script.
+    pub(crate) fn name_own(&self) -> Option<&str> {
+        self.own_name.get_or_init(|| name_build(self.target.solver())).as_deref()
+    }
+
+    /// The build of this name, unless it is the target's own or the cache lacks it.
+    pub(crate) fn find_earlier(&self, name: &str) -> Option<Arc<InstalledProver>> {
+        let open = || {
+            let cache = Cache::locate().ok().filter(|_| self.name_own() != Some(name))?;
+            Some(Arc::new(InstalledProver::new(find_build(name, self.target.solver(), &cache)?)))
+        };
+        self.earlier.lock().entry(name.to_owned()).or_insert_with(open).clone()
+    }
+
+    /// Whether another solver does as badly on a script as the target.
+    pub(crate) fn fails_too(
+        &self,
+        other: &dyn Prover,
+        script: &Script,
+        harm: Harm,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<bool, OracleError> {
+        let hear = |prover: &dyn Prover| Testimony::of(prover, script, limit, interrupt);
+
+        match harm {
+            Harm::Wrong(FindingKind::Crash) => Ok(hear(other)?.crash().is_some()),
+            Harm::Wrong(_) => {
+                let theirs = hear(other)?;
+                Ok(!theirs.answers.is_empty() && theirs.symptom() == hear(&self.target)?.symptom())
+            }
+            Harm::Slow => {
+                let judge = Judge::new(interrupt);
+                let theirs = judge.run(other, script, limit)?;
+                if !theirs.is_solved() {
+                    return Ok(!theirs.is_refused());
+                }
+
+                // Both may be near the limit, on either side of it.
+                let longer = still_slower_than(theirs.seconds());
+                Ok(judge.run(&self.target, script, longer)?.is_solved())
+            }
+        }
+    }
+}

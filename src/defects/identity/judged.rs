@@ -1,0 +1,68 @@
+//! In which build a stored defect or finding was judged.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use serde::Deserialize;
+
+use super::Identity;
+use msf_solvers::solver::profile::SolverSpec;
+use msf_support::storage::{names, read_json};
+
+/// What is needed of a solver in a run's `environment.json`.
+#[derive(Deserialize)]
+struct Recorded {
+    name: String,
+    version: String,
+    build: Option<String>,
+}
+
+impl Recorded {
+    fn read_target(run: &Path) -> Option<Self> {
+        #[derive(Deserialize)]
+        struct Environment {
+            solvers: BTreeMap<String, Recorded>,
+        }
+        read_json::<Environment>(&run.join(names::ENVIRONMENT)).ok()??.solvers.remove("target")
+    }
+
+    fn has_label(&self, label: &str) -> bool {
+        SolverSpec::parse(label).is_ok_and(|spec| {
+            spec.name == self.name && spec.version.is_none_or(|it| it.as_str() == self.version)
+        })
+    }
+
+    /// A run from before format 9 names only the builds that are releases.
+    fn name_build(self) -> Option<String> {
+        self.build.or_else(|| name_release(&format!("{}@{}", self.name, self.version)))
+    }
+}
+
+/// `None` if the label is a user's own build.
+fn name_release(label: &str) -> Option<String> {
+    let spec = SolverSpec::parse(label).ok().filter(|it| !it.is_path())?;
+    Some(format!("{}@{}", spec.name, spec.version?))
+}
+
+/// The name of the build that was a run's target.
+pub(crate) fn read_build(run: &Path) -> Option<String> {
+    Recorded::read_target(run)?.name_build()
+}
+
+impl Identity {
+    /// Adds the build of the defect or finding in `folder`, which is about these solvers.
+    pub(super) fn judged_in(self, folder: &Path, solvers: &[String]) -> Self {
+        // `RUN/defects/NNN` or `RUN/hunt/findings/NNN`.
+        let folder = std::path::absolute(folder).unwrap_or_default();
+        let above = folder.ancestors().nth(2);
+        let run = above.and_then(|it| if it.ends_with(names::HUNT) { it.parent() } else { above });
+        let release = solvers.first().and_then(|it| name_release(it));
+
+        match run.and_then(Recorded::read_target) {
+            Some(target) if self.is_slow() || solvers.iter().any(|it| target.has_label(it)) => {
+                Identity { build: target.name_build(), ..self }
+            }
+            target => Identity { build: release, is_of_reference: target.is_some(), ..self },
+        }
+    }
+}

@@ -1,0 +1,215 @@
+//! A night passes only if each failure is old by a run of an earlier build, and nothing is in doubt.
+
+use std::cell::Cell;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use crate::support::folder::{Folder, has};
+use crate::support::installed::solver;
+use crate::support::shell_solver::write_executable;
+
+const TO_CODE: &str = "(= (str.to_code s) x)";
+const DIV: &str = "(= (div x 3) 5)";
+const HARMLESS: &str = "(= (str.len s) 2)";
+
+/// A folder of nights, with the builds `new/z3` and `old/z3` and a cache of its own.
+struct Story {
+    folder: Folder,
+    nights: Cell<u32>,
+}
+
+impl Story {
+    fn begin() -> Self {
+        let story = Story { folder: Folder::new("", &[]), nights: Cell::new(0) };
+        story.folder.write("nights/.gitkeep", "");
+        story.build("old", &[]);
+        story
+    }
+
+    /// Each fault is a text and its harm. They lie in a library, so the program never changes.
+    fn build(&self, name: &str, faults: &[(&str, &str)]) {
+        let source =
+            Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/integration/support/faulty_build.c");
+        let faults = faults.iter().map(|(text, harm)| format!("{{{text:?}, {harm}}},"));
+        let faults = format!("-DFAULTS={}", faults.collect::<Vec<_>>().concat());
+        let z3 = format!("-DZ3=\"{}\"", solver("z3@5.4.2").executable.display());
+
+        let folder = self.folder.path(name);
+        fs::create_dir_all(&folder).expect("a folder");
+        let compile = |arguments: &[&str]| {
+            let status = Command::new("gcc").current_dir(&folder).args(arguments).status();
+            assert!(status.expect("gcc starts").success());
+        };
+        compile(&[
+            "-shared",
+            "-fPIC",
+            &faults,
+            &z3,
+            &source.to_string_lossy(),
+            "-o",
+            "libfaults.so",
+        ]);
+        compile(&["-L.", "-lfaults", "-Wl,-rpath,$ORIGIN,--enable-new-dtags", "-o", "z3"]);
+    }
+
+    #[track_caller]
+    fn run(&self, code: i32, line: &str) {
+        let mut command = self.folder.command(line);
+        let output = command.env("MULSTRINGFUZZ_CACHE", self.folder.path("cache")).output();
+
+        let output = output.expect("it starts");
+        let said = [output.stdout, output.stderr].concat();
+        assert_eq!(output.status.code(), Some(code), "{line}\n{}", String::from_utf8_lossy(&said));
+    }
+
+    /// The summary of the next night, which runs a seed for each assertion and ends with this code.
+    #[track_caller]
+    fn night(&self, code: i32, assertions: &[&str], options: &str) -> String {
+        self.nights.update(|it| it + 1);
+        let night = self.nights.get();
+        for (number, assertion) in assertions.iter().enumerate() {
+            let script = format!(
+                "(declare-const s String)(declare-const x Int)(assert {assertion})(check-sat)"
+            );
+            self.folder.write(&format!("seeds/{night}/{number}.smt2"), script);
+        }
+
+        let search =
+            format!("--generator seeds --seeds seeds/{night} --evaluations {}", assertions.len());
+        self.run(
+            code,
+            &format!(
+                "fuzz --target ./new/z3 --reference ./old/z3 --jobs 1 {search} --known nights \
+                 --fail-on-regression --out nights/{night} {options}"
+            ),
+        );
+        self.folder.read(&format!("nights/{night}/summary.md"))
+    }
+}
+
+#[test]
+fn a_crash_with_a_known_message_is_new_unless_the_earlier_build_crashes_on_its_script() {
+    let story = Story::begin();
+    story.build("new", &[("str.to_code", "CRASH")]);
+    story.night(1, &[TO_CODE], "");
+    story.run(0, "mark nights/1 1 --wont-fix 'it is going away'");
+
+    story.build("new", &[("str.to_code", "CRASH"), ("(div", "CRASH")]);
+    has(&story.night(1, &[TO_CODE, DIV], ""), &["1 new finding, 1 regression", "(div "]);
+
+    story.build("new", &[("(div", "CRASH"), ("str.to_code", "CRASH")]);
+    let summary = story.night(0, &[TO_CODE, DIV], "");
+    assert_eq!(summary.matches("still fails").count(), 2, "{summary}");
+
+    // The history tells the two apart as well.
+    story.run(0, "mark nights 2 --wont-fix 'so is this'");
+    has(&story.folder.read("mulstringfuzz-decisions.toml"), &["going away", "so is this"]);
+}
+
+#[test]
+fn a_wrong_answer_that_widens_is_new_although_it_has_the_shape_of_a_marked_one() {
+    let story = Story::begin();
+    story.build("new", &[(" 77777)", "UNSAT")]);
+    story.night(1, &["(= (mod x 77777) 5)"], "");
+    story.run(0, "mark nights 1 --wont-fix 'nobody needs that'");
+
+    story.build("new", &[("(mod", "UNSAT")]);
+    story.night(1, &["(= (mod x 77777) 5)", "(= (mod x 7) 5)"], "");
+}
+
+#[test]
+fn the_faults_of_the_reference_excuse_nothing() {
+    let story = Story::begin();
+    story.build("old", &[("str.to_code", "UNSAT")]);
+    story.build("new", &[]);
+    has(&story.night(0, &[TO_CODE], ""), &["only the reference has it"]);
+
+    story.build("old", &[]);
+    story.build("new", &[("str.to_code", "UNSAT")]);
+    story.night(1, &[TO_CODE], "");
+}
+
+#[test]
+fn a_crash_is_a_regression_although_its_reduced_script_crashes_the_reference_too() {
+    let story = Story::begin();
+    story.build("old", &[("(str.to_code \"\")", "CRASH")]);
+    story.build("new", &[("str.to_code", "CRASH")]);
+
+    has(&story.night(1, &[TO_CODE], ""), &["1 regression", "instance.smt2"]);
+    has(&story.folder.read("nights/1/hunt/findings/001/reduced.smt2"), &["(str.to_code \"\")"]);
+}
+
+#[test]
+fn a_filed_crash_that_is_fixed_and_returns_fails_one_night_even_if_its_own_night_is_deleted() {
+    let story = Story::begin();
+    story.build("new", &[("str.to_code", "CRASH")]);
+    story.night(1, &[TO_CODE], "");
+    story.run(0, "mark nights 1 --filed https://example.org/7");
+    has(&story.night(0, &[HARMLESS], ""), &["still fails", "example.org/7"]);
+
+    fs::remove_dir_all(story.folder.path("nights/1")).expect("a night");
+    story.build("new", &[]);
+    has(&story.night(0, &[HARMLESS], ""), &["**fixed**"]);
+
+    story.build("new", &[("str.to_code", "CRASH")]);
+    has(&story.night(1, &[HARMLESS], ""), &["Fails again", "str.to_code"]);
+    assert!(!story.night(0, &[TO_CODE], "").contains("example.org/7"));
+}
+
+#[test]
+fn a_late_crash_on_a_seed_is_no_pass_until_a_summary_has_reported_it() {
+    let story = Story::begin();
+    story.build("new", &[("str.to_code", "LATE_CRASH")]);
+    has(&story.night(5, &[TO_CODE], "--no-hunt"), &["**No pass**", "unchecked", "suspects/"]);
+
+    story.build("new", &[("str.to_code", "CRASH")]);
+    story.night(1, &[HARMLESS], "");
+
+    // This is what a kill leaves after the finding.
+    for name in ["summary.md", "summary.json"] {
+        fs::remove_file(story.folder.path("nights/2").join(name)).expect("a summary");
+    }
+    story.night(1, &[HARMLESS], "");
+    story.night(0, &[TO_CODE], "");
+}
+
+#[test]
+fn a_run_whose_target_was_rebuilt_is_no_pass() {
+    let story = Story::begin();
+    story.build("new", &[]);
+    story.night(0, &[HARMLESS], "");
+
+    story.build("new", &[("str.to_code", "CRASH")]);
+    story.run(5, "fuzz --resume nights/1 --fail-on-regression");
+    has(&story.folder.read("nights/1/summary.md"), &["**No pass**", "the target", "has changed"]);
+}
+
+#[test]
+fn a_slow_script_like_a_known_defect_is_new_if_the_earlier_build_answers_it() {
+    let story = Story::begin();
+    let limits = "--limit 600ms --confirm-limit 600ms --no-triage";
+    let seeds = ["(= (mod x 77777) 5)", "(= (mod x 7) 5)"];
+    story.build("new", &[(" 77777)", "LOOP")]);
+    story.night(1, &seeds[..1], limits);
+
+    story.build("new", &[(" 77777)", "LOOP"), ("str.to_code", "CRASH")]);
+    story.night(0, &seeds[..1], limits);
+
+    story.build("new", &[("(mod", "LOOP")]);
+    has(&story.night(1, &seeds[1..], limits), &["1 new defect", "still fails"]);
+}
+
+#[test]
+fn a_safe_build_of_cvc5_has_no_further_safe_mode_in_which_every_script_would_seem_experimental() {
+    let folder = Folder::new("", &[]);
+    let mut cvc5 = solver("cvc5@1.4.2");
+    assert!(cvc5.in_safe_mode().is_some());
+
+    let wrapper =
+        format!("#!/bin/sh\nexec '{}' --safe-mode=safe \"$@\"\n", cvc5.executable.display());
+    write_executable(&folder.path("cvc5"), &wrapper);
+    cvc5 = solver("cvc5@1.4.2");
+    cvc5.executable = folder.path("cvc5");
+    assert!(cvc5.in_safe_mode().is_none());
+}
