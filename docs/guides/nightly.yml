@@ -57,25 +57,29 @@ jobs:
           key: mulstringfuzz-${{ env.COMMIT }}
       - uses: actions/cache/restore@v5
         with:
-          path: nights
+          path: |
+            nights
+            ~/.cache/mulstringfuzz/builds
           key: ${{ env.NIGHT }}
           restore-keys: nights/
       - id: fuzz
         run: |
           mulstringfuzz setup cvc5@1.4.2
           mkdir -p nights
-          # Nights pass on what they know, except for fixed defects. So an old night stays only if it has a defect.
+          # Nights pass on what they know, except for fixed slow defects. So an old night stays only if it has one.
           find nights -mindepth 1 -maxdepth 1 | sort -V | head -n -7 | while read -r night; do
               compgen -G "$night/defects/[0-9]*" >/dev/null || rm -r "$night"
           done
-          # Exit code 1 is a regression, and 5 a night that checked too little to pass.
+          # Exit code 1 is a regression, and 5 a night with a doubt.
           mulstringfuzz fuzz --target ./build/z3 --reference ./reference/build/z3 --generator all --seeds z3test/regressions/smt2 \
               --budget 1h --known nights --fail-on-regression --out "$NIGHT"
       # A night that fails must be known to the next one.
       - if: ${{ !cancelled() && steps.fuzz.outcome != 'skipped' }}
         uses: actions/cache/save@v5
         with:
-          path: nights
+          path: |
+            nights
+            ~/.cache/mulstringfuzz/builds
           key: ${{ env.NIGHT }}
       - if: ${{ !cancelled() && steps.fuzz.outcome != 'skipped' }}
         run: test ! -f "$NIGHT/summary.md" || cat "$NIGHT/summary.md" >>"$GITHUB_STEP_SUMMARY"

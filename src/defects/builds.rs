@@ -12,10 +12,12 @@ use super::oracle::judge::Judge;
 use super::oracle::judge::thresholds::still_slower_than;
 use super::oracle::prover::{InstalledProver, Prover};
 use super::oracle::testimony::Testimony;
+use super::oracle::worth::ModelVerdict;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::provision::{Cache, find_build, name_build};
+use msf_support::note;
 
 /// How the target fails on a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +49,15 @@ impl Builds {
     pub(crate) fn find_earlier(&self, name: &str) -> Option<Arc<InstalledProver>> {
         let open = || {
             let cache = Cache::locate().ok().filter(|_| self.name_own() != Some(name))?;
-            Some(Arc::new(InstalledProver::new(find_build(name, self.target.solver(), &cache)?)))
+            let build = find_build(name, self.target.solver(), &cache);
+            if build.is_none() {
+                note::once(&format!(
+                    "{} lacks the build in which a known cause was judged, so only clues tell it \
+                     from new ones: keep that folder between nights",
+                    cache.folder().display()
+                ));
+            }
+            build.map(|it| Arc::new(InstalledProver::new(it)))
         };
         self.earlier.lock().entry(name.to_owned()).or_insert_with(open).clone()
     }
@@ -65,9 +75,16 @@ impl Builds {
 
         match harm {
             Harm::Wrong(FindingKind::Crash) => Ok(hear(other)?.crash().is_some()),
-            Harm::Wrong(_) => {
+            Harm::Wrong(kind) => {
+                // The target may be right this time, and two right answers are no shared fault.
                 let theirs = hear(other)?;
-                Ok(!theirs.answers.is_empty() && theirs.symptom() == hear(&self.target)?.symptom())
+                let says = |answer| theirs.answers.iter().any(|it| it == answer);
+                let may_be_wrong = match kind {
+                    FindingKind::InvalidModel => theirs.model_is_wrong(),
+                    FindingKind::RefutationUnsoundness => says("unsat"),
+                    _ => says("sat") && theirs.verdict != ModelVerdict::Satisfies,
+                };
+                Ok(may_be_wrong && theirs.symptom() == hear(&self.target)?.symptom())
             }
             Harm::Slow => {
                 let judge = Judge::new(interrupt);

@@ -1,7 +1,8 @@
 //! Whether a known cause excuses a failure. Resemblance is not enough: the build in which that
 //! cause was judged must fail on the same scripts.
 
-use std::cell::{Cell, LazyCell};
+use std::cell::{Cell, LazyCell, RefCell};
+use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -22,11 +23,19 @@ pub(crate) struct Failure<'a> {
     scripts: LazyCell<Scripts, Box<dyn FnOnce() -> Scripts + 'a>>,
     /// The position of the last script that has told the target from another solver.
     telling: Cell<Option<usize>>,
+    /// Whether each earlier build that was asked has it too. Many known causes have one build.
+    is_in_build: RefCell<HashMap<String, bool>>,
 }
 
 impl<'a> Failure<'a> {
     pub(crate) fn new(identity: Identity, harm: Harm, read: impl FnOnce() -> Scripts + 'a) -> Self {
-        Failure { identity, harm, scripts: LazyCell::new(Box::new(read)), telling: Cell::new(None) }
+        Failure {
+            identity,
+            harm,
+            scripts: LazyCell::new(Box::new(read)),
+            telling: Cell::new(None),
+            is_in_build: RefCell::default(),
+        }
     }
 
     /// The script on which only the target has failed. A reduction can slip from a new fault to an
@@ -53,10 +62,15 @@ impl Trial<'_> {
         }
 
         let builds = self.builds.filter(|_| !failure.identity.is_of_reference);
-        match builds.and_then(|it| it.find_earlier(known.build.as_deref()?)) {
-            Some(earlier) => self.is_shared_by(&*earlier, failure),
-            None => known.covers(&failure.identity),
-        }
+        let named = builds.zip(known.build.as_ref());
+        let Some((earlier, name)) =
+            named.and_then(|(it, name)| Some((it.find_earlier(name)?, name)))
+        else {
+            return known.covers(&failure.identity);
+        };
+
+        let mut asked = failure.is_in_build.borrow_mut();
+        *asked.entry(name.clone()).or_insert_with(|| self.is_shared_by(&*earlier, failure))
     }
 
     /// Whether another solver fails on all its scripts too. A run that is stopped shows nothing.

@@ -2,11 +2,11 @@
 
 use std::cell::Cell;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::support::folder::{Folder, has};
-use crate::support::installed::solver;
+use crate::support::installed::{cache, solver};
 use crate::support::shell_solver::write_executable;
 
 const TO_CODE: &str = "(= (str.to_code s) x)";
@@ -17,11 +17,13 @@ const HARMLESS: &str = "(= (str.len s) 2)";
 struct Story {
     folder: Folder,
     nights: Cell<u32>,
+    cache: PathBuf,
 }
 
 impl Story {
     fn begin() -> Self {
-        let story = Story { folder: Folder::new("", &[]), nights: Cell::new(0) };
+        let folder = Folder::new("", &[]);
+        let story = Story { cache: folder.path("cache"), folder, nights: Cell::new(0) };
         story.folder.write("nights/.gitkeep", "");
         story.build("old", &[]);
         story
@@ -56,7 +58,7 @@ impl Story {
     #[track_caller]
     fn run(&self, code: i32, line: &str) {
         let mut command = self.folder.command(line);
-        let output = command.env("MULSTRINGFUZZ_CACHE", self.folder.path("cache")).output();
+        let output = command.env("MULSTRINGFUZZ_CACHE", &self.cache).output();
 
         let output = output.expect("it starts");
         let said = [output.stdout, output.stderr].concat();
@@ -116,6 +118,7 @@ fn a_wrong_answer_that_widens_is_new_although_it_has_the_shape_of_a_marked_one()
 
     story.build("new", &[("(mod", "UNSAT")]);
     story.night(1, &["(= (mod x 77777) 5)", "(= (mod x 7) 5)"], "");
+    story.night(0, &["(= (mod x 8) 5)"], "");
 }
 
 #[test]
@@ -187,7 +190,9 @@ fn a_run_whose_target_was_rebuilt_is_no_pass() {
 
 #[test]
 fn a_slow_script_like_a_known_defect_is_new_if_the_earlier_build_answers_it() {
-    let story = Story::begin();
+    // A slow defect needs a third solver, which verifies its answer.
+    solver("cvc5@1.4.2");
+    let story = Story { cache: cache().folder().to_owned(), ..Story::begin() };
     let limits = "--limit 600ms --confirm-limit 600ms --no-triage";
     let seeds = ["(= (mod x 77777) 5)", "(= (mod x 7) 5)"];
     story.build("new", &[(" 77777)", "LOOP")]);
@@ -203,13 +208,12 @@ fn a_slow_script_like_a_known_defect_is_new_if_the_earlier_build_answers_it() {
 #[test]
 fn a_safe_build_of_cvc5_has_no_further_safe_mode_in_which_every_script_would_seem_experimental() {
     let folder = Folder::new("", &[]);
-    let mut cvc5 = solver("cvc5@1.4.2");
-    assert!(cvc5.in_safe_mode().is_some());
+    assert!(solver("cvc5@1.4.2").in_safe_mode().is_some());
 
+    let mut cvc5 = solver("cvc5@1.4.2");
     let wrapper =
         format!("#!/bin/sh\nexec '{}' --safe-mode=safe \"$@\"\n", cvc5.executable.display());
     write_executable(&folder.path("cvc5"), &wrapper);
-    cvc5 = solver("cvc5@1.4.2");
     cvc5.executable = folder.path("cvc5");
     assert!(cvc5.in_safe_mode().is_none());
 }

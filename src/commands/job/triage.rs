@@ -446,10 +446,10 @@ impl Triaging<'_> {
         for defect in &list.defects {
             let identity = Identity::of_defect(Some(&defect.cause), &defect.script);
             let read = || {
-                Some(vec![(
-                    PathBuf::new(),
-                    store.entries()[*defect.ids.first()?].failing().into_owned(),
-                )])
+                let best = &store.entries()[*defect.ids.first()?];
+                let as_found = best.growing().is_none().then(|| best.found.script.0.clone());
+                let scripts = [best.failing().into_owned()].into_iter().chain(as_found);
+                Some(scripts.map(|it| (PathBuf::new(), it)).collect())
             };
             let failure = Failure::new(identity.in_build(hearings.build), Harm::Slow, read);
 

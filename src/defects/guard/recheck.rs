@@ -14,6 +14,9 @@ use crate::defects::store::{Dismissal, Entry, Fact, Origin, Session, Signature, 
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
+/// A crash may show in some runs only, so a finding is fixed after so many without it.
+const RUNS_FOR_FIX: usize = 5;
+
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own, and is stored")]
 pub(crate) struct KnownDefect {
@@ -91,10 +94,9 @@ impl KnownDefect {
         let limit = limit.max(session.limit());
         let test =
             Test { script: script.0, expected, limit, checks_model: true, ..Test::default() };
-        let tested = test.run(&session.target, interrupt)?;
-        if tested.outcome != test::Outcome::Error {
-            self.fixed = !tested.is_wrong;
-        }
+        let judged_in = self.identity.as_ref().and_then(|it| it.build.as_deref());
+        let is_same_build = judged_in.is_some() && judged_in == session.builds.name_own();
+        self.fixed = !is_same_build && is_gone(&test, was_fixed, session, interrupt)?;
 
         self.was_ever_fixed |= was_fixed || self.fixed;
         self.returned = was_fixed && !self.fixed;
@@ -103,6 +105,28 @@ impl KnownDefect {
         }
         Ok(())
     }
+}
+
+/// Whether a finding no longer shows. A refusal or a timeout leaves its state as it is.
+fn is_gone(
+    test: &Test,
+    was_fixed: bool,
+    session: &Session,
+    interrupt: &Interrupt,
+) -> anyhow::Result<bool> {
+    for _ in 0..if was_fixed { 1 } else { RUNS_FOR_FIX } {
+        let tested = test.run(&session.target, interrupt)?;
+        if tested.is_wrong {
+            return Ok(false);
+        }
+
+        let has_given_up = tested.outcome == test::Outcome::Fail
+            && tested.seconds < test.limit.as_secs_f64() / 2.0;
+        if tested.outcome != test::Outcome::Pass && !has_given_up {
+            return Ok(was_fixed);
+        }
+    }
+    Ok(true)
 }
 
 /// Tries the known defects of a store on the target, and says what became of each. `before` has the

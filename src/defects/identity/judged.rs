@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::LazyLock;
 
 use serde::Deserialize;
 
 use super::Identity;
-use msf_solvers::solver::profile::SolverSpec;
+use msf_solvers::solver::profile::{Profiles, SolverSpec, Source};
 use msf_support::storage::{names, read_json};
 
 /// What is needed of a solver in a run's `environment.json`.
@@ -38,10 +39,14 @@ impl Recorded {
     }
 }
 
-/// `None` if the label is a user's own build.
+/// `None` if the label is a user's own build or profile, which can change under its name.
 fn name_release(label: &str) -> Option<String> {
+    static BUILT_IN: LazyLock<Profiles> = LazyLock::new(Profiles::built_in);
+
     let spec = SolverSpec::parse(label).ok().filter(|it| !it.is_path())?;
-    Some(format!("{}@{}", spec.name, spec.version?))
+    let (profile, _) = BUILT_IN.get(&spec).ok()?;
+    let version = spec.version.filter(|_| !matches!(profile.source, Source::Path { .. }))?;
+    Some(format!("{}@{version}", spec.name))
 }
 
 /// The name of the build that was a run's target.

@@ -8,11 +8,11 @@ use serde::{Deserialize, Serialize};
 use super::event::{Event, Stored};
 use super::state::Store;
 use super::steps::Hearing;
+use crate::defects::hunt::Tally;
 use crate::defects::hunt::findings::{Fact, Findings, Sighting};
 use crate::defects::hunt::outcome::{Defect, Outcome};
 use crate::defects::hunt::source::Case;
 use crate::defects::hunt::unchecked::{SuspectRow, Unchecked};
-use crate::defects::hunt::{InternalError, Tally};
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::suspicion::{Grown, Incident, Subject, Suspicion};
 use crate::defects::shape::class_of;
@@ -191,11 +191,13 @@ impl Store {
         self.answers.suspects.iter().filter_map(|it| Some((it, it.row()?.name_fault()?)))
     }
 
-    /// Whether all solvers were asked about a suspect.
+    /// Whether all solvers were asked about a suspect, and no failure of ours has lost the result.
     pub(crate) fn has_heard(&self, suspect: &Suspect) -> bool {
-        let has_failed = |it: &InternalError| it.seed == suspect.name;
         let Tally { asked, internal_errors, .. } = &self.answers.tally;
-        asked.contains_key(&suspect.name) && !internal_errors.iter().any(has_failed)
+        let has_failed = internal_errors.iter().any(|it| it.seed == suspect.name);
+        let has_finding = || self.findings().seen().iter().any(|it| it.seed == suspect.name);
+
+        asked.contains_key(&suspect.name) && (!has_failed || has_finding())
     }
 
     /// Returns a line of progress if the fact is a report.

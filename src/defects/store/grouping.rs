@@ -258,20 +258,26 @@ impl Grouping {
         };
         let strongest =
             links.reduce(|best, next| if strength(next) > strength(best) { next } else { best });
-        strongest.or_else(|| {
-            Some((self.cause_of_changes(candidate.signature()?, entries)?, Link::Changes))
-        })
+        strongest.or_else(|| Some((self.cause_of_changes(candidate, entries)?, Link::Changes)))
     }
 
     /// If each changed function that a script runs is a cause already, the script shows nothing
     /// further to fix. It then goes to the first of those causes.
-    fn cause_of_changes(&self, signature: &Signature, entries: &[Entry]) -> Option<usize> {
+    fn cause_of_changes(&self, candidate: &Entry, entries: &[Entry]) -> Option<usize> {
         let cause_of = |change| {
             self.causes.iter().position(|cause| {
                 cause.key.as_ref().and_then(Signature::only_change) == Some(change)
                     && !entries[cause.best].is_refuted()
+                    && !cause.known.is_some_and(|it| candidate.is_newer_than(&entries[it]))
             })
         };
-        signature.changes.iter().map(cause_of).collect::<Option<Vec<usize>>>()?.into_iter().min()
+        candidate
+            .signature()?
+            .changes
+            .iter()
+            .map(cause_of)
+            .collect::<Option<Vec<usize>>>()?
+            .into_iter()
+            .min()
     }
 }

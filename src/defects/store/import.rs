@@ -198,10 +198,13 @@ fn pass_on(store: &Store, id: usize, source: &Path, standing: &Standing) -> Foun
         Some(number) => (Origin::KnownDefect, format!("defect {number:03} of {source}")),
         None => (Origin::KnownCandidate, format!("candidate {} of {source}", found.name)),
     };
-    let (judged_in, is_further_example) = if found.is_known() {
-        (found.judged_in.clone(), found.is_further_example)
-    } else {
-        (standing.build.clone(), cause.is_some_and(|it| it.best != id))
+
+    // A script that has joined a known cause was not judged, and must not widen that cause.
+    let known = cause.and_then(|it| it.known).map(|it| &store.entries[it].found);
+    let (judged_in, is_further_example) = match known {
+        _ if found.is_known() => (found.judged_in.clone(), found.is_further_example),
+        Some(known) => (known.judged_in.clone(), true),
+        None => (standing.build.clone(), cause.is_some_and(|it| it.best != id)),
     };
     Found { name, origin, judged_in, is_further_example, ..Found::default() }
 }

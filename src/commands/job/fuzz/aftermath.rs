@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::time::{Duration, Instant};
 
 use super::earlier::Earlier;
 use super::job_summary;
@@ -22,6 +23,9 @@ use crate::fuzzing::record::read_summary;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::storage::{RunDirectory, names, read_json};
+
+/// What no run has excused in this time after the budget counts as new.
+const TIME_FOR_EXCUSES: Duration = Duration::from_mins(5);
 
 /// What may fail a job. Nothing that is marked counts.
 #[derive(Clone, Debug, Default)]
@@ -75,10 +79,14 @@ pub(super) fn recount(
     // The hunt of an older run has findings about helper solvers among the others.
     let found = outcome.iter().flat_map(|it| &it.defects);
     let own: Vec<&Defect> = found.filter(|it| it.accuses_one_of(&labels)).collect();
-    let mut news = night.list_findings(&own);
-    if summary.defects > 0 {
-        news.extend(night.list_defects()?);
-    }
+    let mut news = interrupt.until(Some(Instant::now() + TIME_FOR_EXCUSES), |halt| {
+        let night = night.until(halt);
+        let mut news = night.list_findings(&own);
+        if summary.defects > 0 {
+            news.extend(night.list_defects()?);
+        }
+        anyhow::Ok(news)
+    })?;
 
     summary.aftermath.unchecked_fault = night.find_unchecked_fault();
     let unchecked = summary.aftermath.unchecked_fault.as_ref().map(|it| {
@@ -100,8 +108,8 @@ pub(super) fn recount(
     })
 }
 
-/// Brings a run's summary up to date after later work on its store. Other builds cannot judge what
-/// the run has found, so its verdict then stays.
+/// Brings a run's summary up to date after a triage. Other builds cannot judge what the run has
+/// found, so its verdict then stays.
 pub(in crate::commands::job) fn update_summary(
     run: &RunDirectory,
     tally: Option<Tally>,
@@ -110,10 +118,18 @@ pub(in crate::commands::job) fn update_summary(
 ) -> anyhow::Result<()> {
     let Some(mut summary) = read_summary(run.root())? else { return Ok(()) };
 
-    let solvers = find_unchanged(run.root(), profiles)?;
-    if solvers.is_ok() {
-        return recount(run, &mut summary, tally, solvers, interrupt).map(drop);
+    match find_unchanged(run.root(), profiles)? {
+        solvers @ Ok(_) => recount(run, &mut summary, tally, solvers, interrupt).map(drop),
+        Err(_) => update_counts(run, tally),
     }
+}
+
+/// Brings only the counts of a run's summary up to date, which runs none of its solvers.
+pub(in crate::commands::job) fn update_counts(
+    run: &RunDirectory,
+    tally: Option<Tally>,
+) -> anyhow::Result<()> {
+    let Some(mut summary) = read_summary(run.root())? else { return Ok(()) };
 
     take_counts(&mut summary, tally);
     Ok(run.write(names::SUMMARY, &serde_json::to_vec_pretty(&summary)?)?)

@@ -51,22 +51,25 @@ impl Asked<'_> {
         let (begun, mut folders) = (Instant::now(), RunFolders::new(root));
         let mut solvers = find_unchanged(root, self.profiles)?;
         if report.reason != StopReason::Interrupted && solvers.is_ok() {
-            self.triage_and_hunt(&mut folders, &summary, interrupt)?;
+            let triaged = self.triage_and_hunt(&mut folders, &summary, interrupt);
             summary.afterwards_seconds += begun.elapsed().as_secs_f64();
-            solvers = find_unchanged(root, self.profiles)?;
-        }
 
-        match &solvers {
-            Err(change) => say!("warning: {change}: the results may mix two builds"),
-            Ok([target, _]) => {
-                let defects = folders.tally().map_or(summary.defects, |it| it.defects);
-                if defects > 0 || !read_outcome(root)?.defects.is_empty() {
-                    keep(target);
-                }
+            // A triage may fail because of a new build, which the summary must name.
+            solvers = find_unchanged(root, self.profiles)?;
+            if solvers.is_ok() {
+                triaged?;
             }
         }
+        if let Err(change) = &solvers {
+            say!("warning: {change}: the results may mix two builds");
+        }
 
+        let target = solvers.as_ref().ok().map(|[target, _]| target.clone());
         let failures = recount(&directory, &mut summary, folders.tally(), solvers, interrupt)?;
+
+        // A build in which nothing was judged would only displace those that later nights ask.
+        let has_news = summary.aftermath.reported.as_ref().is_some_and(|it| !it.is_empty());
+        target.filter(|_| has_news || failures.all > 0).inspect(keep);
         Ok((summary, failures))
     }
 

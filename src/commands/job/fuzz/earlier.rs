@@ -15,7 +15,7 @@ use crate::defects::guard::recheck::{KnownDefect, recheck};
 use crate::defects::identity::Identity;
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::{self, Scope, Standing};
-use crate::defects::store::{Entry, Session, Store};
+use crate::defects::store::{Entry, Session, Store, Suspect};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::read_corpus;
 use crate::fuzzing::record::format::{BlocksRow, Environment, Summary};
@@ -25,6 +25,9 @@ use msf_solvers::solver::process::Interrupt;
 use msf_support::order::Order;
 use msf_support::storage::rendered::{self, write_if_changed};
 use msf_support::storage::{RunDirectory, names, read_json, read_last_row};
+
+/// A night passes on so many unchecked faults. One frequent crash would else fill the next night.
+const MOST_UNCHECKED: usize = 100;
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
@@ -68,8 +71,9 @@ struct Run {
     blocks: Option<u64>,
     /// Whether it has tried what the runs before it left unconfirmed.
     has_taken_over: bool,
-    /// Whether it has left a crash or a contradiction that no summary has judged.
-    has_open_faults: bool,
+    has_summary: bool,
+    /// The first suspect that its summary has left in doubt.
+    unchecked_fault: Option<String>,
 }
 
 impl Earlier {
@@ -141,8 +145,8 @@ impl Earlier {
             started_at,
             blocks: read_last_row::<BlocksRow>(&path.join(names::BLOCKS))?.map(|row| row.blocks),
             has_taken_over: taken.takes_over && summary.as_ref().is_some_and(Summary::is_final),
-            has_open_faults: !has_summary
-                || aftermath.is_some_and(|it| it.unchecked_fault.is_some()),
+            has_summary,
+            unchecked_fault: aftermath.and_then(|it| it.unchecked_fault.clone()),
         });
 
         // TOML has no larger numbers.
@@ -195,12 +199,24 @@ impl Earlier {
         Ok(scripts)
     }
 
-    /// The crashes and contradictions that those runs have not judged.
+    /// The crashes and contradictions of those runs on which no summary has a verdict.
     pub(super) fn list_open_faults(&self) -> anyhow::Result<Vec<Script>> {
         let mut scripts = Vec::new();
-        for run in self.list_unfinished().filter(|it| it.has_open_faults) {
+        for run in
+            self.list_unfinished().filter(|it| !it.has_summary || it.unchecked_fault.is_some())
+        {
             let store = read_store(&run.root)?;
-            scripts.extend(store.list_faults().map(|(it, _)| it.script().compacted()));
+            let has_finding =
+                |it: &Suspect| store.findings().seen().iter().any(|seen| seen.seed == it.name);
+            let is_excused =
+                |it: &&Suspect| run.unchecked_fault.as_ref().is_some_and(|first| it.name != *first);
+
+            let faults = || store.list_faults().map(|(suspect, _)| suspect);
+            let unreported = faults().filter(|it| !run.has_summary && has_finding(it));
+            let unchecked = faults().filter(|it| !store.has_heard(it)).skip_while(is_excused);
+            scripts.extend(
+                unreported.chain(unchecked.take(MOST_UNCHECKED)).map(|it| it.script().compacted()),
+            );
         }
         Ok(scripts)
     }

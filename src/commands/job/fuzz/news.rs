@@ -9,7 +9,7 @@ use serde::Deserialize;
 use crate::commands::job::excuses::{Excuses, Hearings, read_scripts};
 use crate::defects::builds::Harm;
 use crate::defects::decisions::Decision;
-use crate::defects::excuse::{Failure, Trial};
+use crate::defects::excuse::Failure;
 use crate::defects::hunt::findings::Details;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
@@ -22,8 +22,9 @@ use crate::defects::oracle::support::Support;
 use crate::defects::reports::{CauseReport, Doubt};
 use crate::defects::results::script_files_of;
 use crate::defects::store::Suspect;
-use crate::defects::store::views::REPORT_JSON;
+use crate::defects::store::views::{REPORT_JSON, SCRIPT};
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
+use msf_solvers::solver::process::Interrupt;
 use msf_support::markdown::{code, plain};
 use msf_support::order::Order;
 use msf_support::storage::{RunDirectory, names, read_json};
@@ -106,6 +107,12 @@ impl Report {
 }
 
 impl<'a> Night<'a> {
+    /// The same, whose solver runs end when `interrupt` is set.
+    pub(super) fn until(mut self, interrupt: &'a Interrupt) -> Self {
+        self.excuses.trial.interrupt = interrupt;
+        self
+    }
+
     /// The confirmed defects, in the order of their list.
     pub(super) fn list_defects(self) -> anyhow::Result<Vec<New>> {
         let mut all = Vec::new();
@@ -117,7 +124,8 @@ impl<'a> Night<'a> {
             let Report { title, cause, .. } = report;
 
             let decision = Identity::read(&folder).and_then(|(identity, _)| {
-                let failure = Failure::new(identity, Harm::Slow, || read_scripts([defect.best()]));
+                let files = [defect.best(), folder.join(SCRIPT)];
+                let failure = Failure::new(identity, Harm::Slow, || read_scripts(files));
                 self.excuses.find_decision(&failure)
             });
             let why = cause.as_ref().map_or_else(|| "slow".to_owned(), in_brief);
@@ -169,7 +177,7 @@ impl<'a> Night<'a> {
         let decision = self.excuses.find_decision(&failure);
         let no_regression = if failure.identity.is_of_reference {
             Some("only the reference has it")
-        } else if self.is_shared_by_reference(self.excuses.trial, &failure) {
+        } else if self.is_shared_by_reference(&failure) {
             Some("the reference has it too")
         } else if finding.once {
             Some("it did not show a second time")
@@ -183,8 +191,8 @@ impl<'a> Night<'a> {
         Some(New { no_regression, decision, ..New::named(name, plain(&finding.because), script) })
     }
 
-    fn is_shared_by_reference(self, trial: Trial<'_>, failure: &Failure<'_>) -> bool {
-        self.reference.is_some_and(|it| trial.is_shared_by(it, failure))
+    fn is_shared_by_reference(self, failure: &Failure<'_>) -> bool {
+        self.reference.is_some_and(|it| self.excuses.trial.is_shared_by(it, failure))
     }
 
     /// The first suspect on which the target has failed, and which is neither checked nor shown to
@@ -195,17 +203,16 @@ impl<'a> Night<'a> {
         let deadline = Instant::now() + TIME_FOR_UNCHECKED;
 
         self.excuses.trial.interrupt.until(Some(deadline), |interrupt| {
-            let trial = Trial { interrupt, ..self.excuses.trial };
-            let excuses = Excuses { trial, ..self.excuses };
+            let night = self.until(interrupt);
             let is_open = |&(suspect, kind): &(&Suspect, FindingKind)| {
                 let script = suspect.script();
                 let identity = Identity::of_suspect(kind, target, &script).in_build(build);
                 let scripts = || Some(vec![(self.run.path(&suspect.name), script)]);
                 let failure = Failure::new(identity, Harm::Wrong(kind), scripts);
 
-                !excuses.is_known(&failure)
-                    && excuses.find_decision(&failure).is_none()
-                    && !self.is_shared_by_reference(trial, &failure)
+                !night.excuses.is_known(&failure)
+                    && night.excuses.find_decision(&failure).is_none()
+                    && !night.is_shared_by_reference(&failure)
             };
 
             let mut unchecked = store.list_faults().filter(|(it, _)| !store.has_heard(it));

@@ -13,6 +13,7 @@ use crate::defects::results::scripts_at;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::screen::INHERITED;
 use msf_smt::operator::seed::{is_plain_query, normalise_seed};
+use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
@@ -164,9 +165,10 @@ pub(super) fn texts(seeds: &[(String, Script)]) -> Vec<(String, String)> {
         .collect()
 }
 
-/// What earlier runs pass on, with all its commands: first what is left to confirm, then the
+/// The `users` seeds among what earlier runs pass on: after what is left to judge, and before the
 /// corpus. A script that needs their `--theory` files or solvers is left out.
-pub(super) fn of_earlier(
+pub(super) fn with_inherited(
+    users: Vec<(String, Script)>,
     earlier: &Earlier,
     config: &RunConfig,
     fragment: &Fragment,
@@ -192,18 +194,20 @@ pub(super) fn of_earlier(
         (unconfirmed, "that the runs of --known left unconfirmed"),
         (corpus.collect(), "from the corpus of --known"),
     ];
-    let mut seeds = Vec::new();
-    for (mut scripts, origin) in parts {
-        scripts.retain(|(_, script)| check_within(script, fragment).is_ok());
+
+    // A run evaluates a script once, so an inherited copy would have a user's seed screened.
+    let own: BTreeSet<u128> = users.iter().map(|(_, script)| canonical_hash(script)).collect();
+    let [faults, fixed, unconfirmed, corpus] = parts.map(|(mut scripts, origin)| {
+        scripts.retain(|(_, it)| {
+            check_within(it, fragment).is_ok() && !own.contains(&canonical_hash(it))
+        });
         if !scripts.is_empty() {
-            console.say(&format!(
-                "the search begins with {} {origin}",
-                counted(scripts.len(), "script")
-            ));
+            let count = counted(scripts.len(), "script");
+            console.say(&format!("the search begins with {count} {origin}"));
         }
-        seeds.extend(scripts);
-    }
-    Ok(seeds)
+        scripts
+    });
+    Ok([faults, fixed, unconfirmed, users, corpus].into_iter().flatten().collect())
 }
 
 /// Seeds from the record.

@@ -129,7 +129,7 @@ pub(crate) fn begin(
     complete(&mut config, &roles, console)?;
     let accepted = fragment_of(&config)?;
     extensions.check_generators(&accepted)?;
-    let mut seeds = match &config.seeds {
+    let seeds = match &config.seeds {
         Some(folder) => seeds::read(folder, &config, &accepted, console)?,
         None => Vec::new(),
     };
@@ -153,7 +153,7 @@ pub(crate) fn begin(
     bench.session.set_known(config.known_patterns());
     store.set(bench.session.setting());
     earlier.take_over_templates(&mut store)?;
-    seeds.splice(0..0, seeds::of_earlier(&earlier, &config, &accepted, console)?);
+    let seeds = seeds::with_inherited(seeds, &earlier, &config, &accepted, console)?;
     let directory = RunDirectory::create(out)?;
     for note in &notes {
         console.say(note);

@@ -102,7 +102,7 @@ impl Bisect {
 
         let bisected = bisect(history.as_mut(), &tests, interrupt)?;
         self.print(&bisected, output)?;
-        stores::record(&bisected.verdicts, self.suite.profiles.as_deref(), interrupt)
+        stores::record(&bisected.verdicts)
     }
 
     fn print(&self, bisected: &Bisected<'_>, output: &mut dyn Write) -> std::io::Result<()> {

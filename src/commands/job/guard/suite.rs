@@ -31,7 +31,7 @@ pub(crate) struct Suite {
     limit: Option<Duration>,
     /// A file with more solver profiles
     #[arg(long, value_name = "FILE")]
-    pub(super) profiles: Option<PathBuf>,
+    profiles: Option<PathBuf>,
 }
 
 impl Suite {

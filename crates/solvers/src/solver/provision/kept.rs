@@ -164,8 +164,10 @@ fn evict(builds: &Path, most_bytes: u64) -> io::Result<()> {
     let mut bytes = 0;
     for (_, folder) in folders.iter().rev() {
         let sizes = fs::read_dir(folder)?.map(|file| Ok(file?.metadata()?.len()));
-        bytes += sizes.sum::<io::Result<u64>>()?;
-        if bytes > most_bytes {
+        let size = sizes.sum::<io::Result<u64>>()?;
+        if bytes + size <= most_bytes {
+            bytes += size;
+        } else {
             fs::remove_dir_all(folder)?;
         }
     }

@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::Context;
 use serde::Deserialize;
 
-use crate::commands::job::fuzz::aftermath::update_summary;
+use crate::commands::job::fuzz::aftermath::update_counts;
 use crate::commands::job::input::read;
 use crate::defects::guard::culprits::{self, Culprits};
 use crate::defects::guard::history::Verdict;
@@ -14,7 +14,6 @@ use crate::defects::results::has_store;
 use crate::defects::store::Store;
 use crate::defects::store::views::{self, JSON, List, RunFolders};
 use crate::migrations;
-use msf_solvers::solver::process::Interrupt;
 use msf_support::number::counted;
 use msf_support::stderr::progress;
 use msf_support::storage::{RunDirectory, names, read_json, version};
@@ -25,25 +24,16 @@ struct Listed {
     stopped: Option<Stopped>,
 }
 
-pub(super) fn record(
-    verdicts: &[Verdict<'_>],
-    profiles: Option<&Path>,
-    interrupt: &Interrupt,
-) -> anyhow::Result<()> {
+pub(super) fn record(verdicts: &[Verdict<'_>]) -> anyhow::Result<()> {
     let by_store = culprits::by_store(verdicts, &read)?;
     by_store.iter().try_for_each(|(home, culprits)| {
-        update(home, culprits, profiles, interrupt).with_context(|| {
+        update(home, culprits).with_context(|| {
             format!("the first bad commits are not recorded in {}", home.display())
         })
     })
 }
 
-fn update(
-    home: &Path,
-    culprits: &Culprits,
-    profiles: Option<&Path>,
-    interrupt: &Interrupt,
-) -> anyhow::Result<()> {
+fn update(home: &Path, culprits: &Culprits) -> anyhow::Result<()> {
     let run = RunDirectory::is_begun(home).then(|| RunDirectory::open(home)).transpose()?;
     let out = if run.is_some() { home.join(names::TRIAGE) } else { home.to_owned() };
     let _alone = run.is_none().then(|| RunDirectory::claim(home)).transpose()?;
@@ -64,7 +54,7 @@ fn update(
         views::write_triage(&store, &list, &out)?;
     }
     if let Some(run) = run {
-        update_summary(&run, folders.tally(), profiles, interrupt)?;
+        update_counts(&run, folders.tally())?;
     }
     progress!(
         "{}: the first bad commits are recorded; it has {} now. Defects with the same first bad \
