@@ -59,7 +59,7 @@ jobs:
         with:
           path: |
             nights
-            ~/.cache/mulstringfuzz/builds
+            ~/.cache/mulstringfuzz/targets
           key: ${{ env.NIGHT }}
           restore-keys: nights/
       - id: fuzz
@@ -79,7 +79,7 @@ jobs:
         with:
           path: |
             nights
-            ~/.cache/mulstringfuzz/builds
+            ~/.cache/mulstringfuzz/targets
           key: ${{ env.NIGHT }}
       - if: ${{ !cancelled() && steps.fuzz.outcome != 'skipped' }}
         run: test ! -f "$NIGHT/summary.md" || cat "$NIGHT/summary.md" >>"$GITHUB_STEP_SUMMARY"

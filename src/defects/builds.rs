@@ -53,7 +53,7 @@ impl Builds {
             if build.is_none() {
                 note::once(&format!(
                     "{} lacks the build in which a known cause was judged, so only clues tell it \
-                     from new ones: keep that folder between nights",
+                     from new ones: keep its targets/ between nights",
                     cache.folder().display()
                 ));
             }

@@ -39,6 +39,13 @@ fn a_new_string_solver_is_one_defect_and_a_wrong_reference_is_none() {
         ],
     );
     has(&folder.read("t/issue.md"), &["### Further examples", "the target gives up with"]);
+
+    // The decision names `str.in_re`, which the other scripts lack.
+    folder.run("mark t 1 --wont-fix 'the old solver was unsound'");
+    let again =
+        format!("triage in --target z3@5.5.0 {limits} --no-explain --fail-on-defect --out t");
+    folder.ends(1, &again);
+    has(&folder.read("t/triage.md"), &["is marked", "Not excused"]);
 }
 
 #[test]

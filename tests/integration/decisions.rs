@@ -73,6 +73,19 @@ fn a_marked_crash_fails_no_night_and_a_new_one_does_until_it_is_fixed() {
 }
 
 #[test]
+fn a_marked_finding_fails_no_hunt() {
+    let script = "(declare-const a String)(assert (= 7 (str.to_code a)))(check-sat)";
+    let folder = Folder::new(script, &["z3@5.4.2"]);
+    build(&folder, &["str.to_code"]);
+    let hunt =
+        "hunt --strategy none --seeds a.smt2 --solver ./z3 --solver z3@5.4.2 --fail-on-defect";
+
+    folder.ends(1, &format!("{hunt} --out first"));
+    folder.run("mark first 1 --wont-fix 'it is going away'");
+    folder.run(&format!("{hunt} --out second"));
+}
+
+#[test]
 fn a_decision_follows_a_defect_on_which_the_target_gives_up() {
     assert_decision_follows(GIVES_UP_ON_STRINGS, "str.contains");
 }

@@ -96,6 +96,8 @@ fn a_crash_with_a_known_message_is_new_unless_the_earlier_build_crashes_on_its_s
     story.build("new", &[("str.to_code", "CRASH")]);
     story.night(1, &[TO_CODE], "");
     story.run(0, "mark nights/1 1 --wont-fix 'it is going away'");
+    assert_eq!(fs::read_dir(story.cache.join("targets")).expect("a kept build").count(), 1);
+    assert!(!story.cache.join("builds").exists(), "eviction must not reach instrumented solvers");
 
     story.build("new", &[("str.to_code", "CRASH"), ("(div", "CRASH")]);
     has(&story.night(1, &[TO_CODE, DIV], ""), &["1 new finding, 1 regression", "(div "]);

@@ -10,6 +10,7 @@ use clap::{Args, Command, Id};
 
 use super::closing::{offer, see};
 use crate::commands::exit::Status;
+use crate::commands::job::decisions::DecisionsFile;
 use crate::commands::job::hunt::{self as job, HuntRequest};
 use crate::defects::hunt::choices::{Minimise, StrategyName};
 use crate::defects::hunt::parameters::{FormulaParameters, MutantParameters, StormParameters};
@@ -139,13 +140,15 @@ pub(crate) struct HuntArgs {
     /// --lists
     #[arg(long, help_heading = OUTPUT)]
     pub print_lists: bool,
-    /// Exit with code 1 if there is any finding, and else with 5 if no answer was judged, or
+    /// Exit with code 1 if any finding is not marked, and else with 5 if no answer was judged, or
     /// --strategy none left a seed unchecked
     #[arg(long, help_heading = OUTPUT)]
     pub fail_on_defect: bool,
     /// Print the result as JSON
     #[arg(long, help_heading = OUTPUT)]
     pub json: bool,
+    #[command(flatten)]
+    decisions: DecisionsFile,
     /// STORM's parameters.
     #[command(flatten)]
     pub storm: StormParameters,
@@ -220,6 +223,8 @@ pub(crate) fn run(
     interrupt: &Interrupt,
     output: &mut dyn Write,
 ) -> anyhow::Result<Status> {
+    args.decisions.put_in_force()?;
+
     if args.print_lists {
         let text = job::lists_in_force(args.lists.as_deref(), args.profiles.as_deref())?;
         output.write_all(text.as_bytes()).context("cannot write the result")?;
@@ -265,7 +270,7 @@ mod tests {
     fn a_resumed_hunt_takes_only_what_may_change() {
         let changeable =
             ["resume", "instances", "budget", "time", "jobs", "profiles", "lists", "print_lists"];
-        let printing = ["fail_on_defect", "json"];
+        let printing = ["fail_on_defect", "json", "decisions"];
         let command = HuntArgs::augment_args(Command::new("hunt"));
         let all = command.get_arguments().map(|argument| argument.get_id().as_str());
         let fixed: BTreeSet<&str> =

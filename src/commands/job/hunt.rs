@@ -17,6 +17,7 @@ use std::time::{Duration, Instant};
 use super::solvers::provided;
 use crate::commands::console::Console;
 use crate::commands::gate::{Gate, describe_gap};
+use crate::commands::job::decisions::in_force;
 use crate::defects::hunt::choices::StrategyName;
 use crate::defects::hunt::lists::Lists;
 use crate::defects::hunt::outcome::Outcome;
@@ -76,7 +77,10 @@ impl Hunted {
         if !has_checked {
             gaps.push("no script got enough answers to judge them".to_owned());
         }
-        Gate { has_found: !defects.is_empty(), has_checked, gaps }
+
+        let has_found =
+            defects.iter().any(|it| in_force().find_in(&it.folder(&self.out)).is_none());
+        Gate { has_found, has_checked, gaps }
     }
 }
 

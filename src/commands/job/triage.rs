@@ -2,6 +2,7 @@
 //! each.
 
 pub(crate) mod defaults;
+mod decisions;
 mod findings;
 mod gather;
 mod solvers;
@@ -13,6 +14,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use self::decisions::note_decisions;
 use self::findings::{Hunts, link_findings, list_own};
 use self::gather::Runs;
 use crate::commands::gate::{Gate, describe_gap};
@@ -21,10 +23,8 @@ use crate::commands::job::fuzz::aftermath::update_summary;
 use crate::commands::job::fuzz::earlier::Earlier;
 use crate::commands::job::recorded::recorded;
 use crate::commands::job::users_script::Reader;
-use crate::defects::builds::Harm;
-use crate::defects::excuse::{Failure, Trial};
+use crate::defects::excuse::Trial;
 use crate::defects::hunt::outcome::Outcome;
-use crate::defects::identity::Identity;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::reports::{DefectReport, Reason, Stopped};
 use crate::defects::store::import::Scope;
@@ -206,6 +206,7 @@ pub(crate) fn sum_up(list: &List) -> Gate {
     ];
     Gate {
         has_found: unmarked().any(DefectReport::is_confirmed)
+            || !list.uncovered.is_empty()
             || list.findings.iter().any(|it| it.fails_check),
         has_checked: list.scripts > count(Reason::is_open) + failed,
         gaps: gaps.into_iter().flatten().collect(),
@@ -443,19 +444,7 @@ impl Triaging<'_> {
         list.findings = [list_own(store, hearings, excuses), self.hunts.findings.clone()].concat();
         link_findings(&mut list.findings, &self.args.out);
 
-        for defect in &list.defects {
-            let identity = Identity::of_defect(Some(&defect.cause), &defect.script);
-            let read = || {
-                let best = &store.entries()[*defect.ids.first()?];
-                let as_found = best.growing().is_none().then(|| best.found.script.0.clone());
-                let scripts = [best.failing().into_owned()].into_iter().chain(as_found);
-                Some(scripts.map(|it| (PathBuf::new(), it)).collect())
-            };
-            let failure = Failure::new(identity.in_build(hearings.build), Harm::Slow, read);
-
-            let decision = excuses.find_decision(&failure);
-            list.marked.extend(decision.map(|it| (defect.number, it.to_string())));
-        }
+        note_decisions(&mut list, store, hearings.build, excuses);
         list.unchecked_suspects = self.hunts.unchecked_suspects;
         views::write_triage(store, &list, &self.args.out)?;
         for defect in &list.defects {

@@ -45,6 +45,9 @@ pub(crate) struct List {
     /// The decision on each defect that is marked.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) marked: BTreeMap<usize, String>,
+    /// The paths of the user's scripts in those defects that their decisions do not cover.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) uncovered: BTreeSet<String>,
     /// The wrong results that it has met, and those of merged runs, each once.
     pub(crate) findings: Vec<Finding>,
     /// Their suspect answers that are neither checked nor probably a repetition.
@@ -226,6 +229,10 @@ impl List {
         }
         for (number, decision) in &self.marked {
             writeln!(out, "\nDefect {number:03} is marked: {}", plain(decision))?;
+        }
+        if let count @ 1.. = self.uncovered.len() {
+            let scripts = counted(count, "script");
+            writeln!(out, "\nNot excused, for lack of the marked operators: {scripts}.")?;
         }
         if let count @ 1.. = self.taken_over {
             let defects_are = if count == 1 { "defect is" } else { "defects are" };

@@ -218,15 +218,7 @@ fn by_rewrite(pair: &Pair<'_>) -> Ruling {
 fn by_component(pair: &Pair<'_>) -> Ruling {
     let is_located = |it: &Diagnosis| it.component.is_some();
 
-    // A user marks each defect by itself, so one must not hold two plainly different loops.
-    let has_other_operators = pair.signatures().is_some_and(|(key, signature)| {
-        signature.is_users && !key.is_rough && key.operators.is_disjoint(&signature.operators)
-    });
-    let is_shared = |(one, other): (&Diagnosis, &Diagnosis)| {
-        share_component(one, other) && !(has_other_operators && one.place != other.place)
-    };
-
-    if pair.diagnoses().any(is_shared) {
+    if pair.diagnoses().any(|(one, other)| share_component(one, other)) {
         Ruling::Same(Link::Component)
     } else if !pair.is_cause_known()
         && pair.diagnoses().any(|(one, other)| is_located(one) && is_located(other))

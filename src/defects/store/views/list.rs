@@ -39,6 +39,7 @@ impl List {
             defects,
             unreduced: list_unreduced(store),
             marked: BTreeMap::new(),
+            uncovered: BTreeSet::new(),
             findings: Vec::new(),
             unchecked_suspects: 0,
             stopped,

@@ -17,8 +17,8 @@ use crate::solver::process::{Command, Interrupt, Limits, Scratch, run};
 use crate::solver::profile::{SolverSpec, Source};
 use msf_support::digest::half_of;
 
-/// The folder in the cache.
-const BUILDS: &str = "builds";
+/// The folder in the cache. It must have nothing else, because any of its folders may be deleted.
+const BUILDS: &str = "targets";
 /// The executable's name in the folder of a build.
 const PROGRAM: &str = "program";
 /// All builds together take at most so many bytes. Those that were used longest ago go first.

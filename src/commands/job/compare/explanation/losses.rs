@@ -92,7 +92,7 @@ pub(super) fn triage(
     let names = script_files_of(&triage.inputs)?.into_iter().map(|it| it.name);
     note_dropped(&mut losses, &names.zip(0..).collect(), &list.dropped);
 
-    for row in &mut losses {
+    for row in losses.iter_mut().filter(|it| !list.uncovered.contains(&it.path)) {
         // A query with two causes is excused only if both are.
         let causes =
             list.defects.iter().filter(|it| it.members.iter().any(|it| it.path == row.path));
