@@ -40,6 +40,10 @@ impl Builds {
         Builds { target, own_name: OnceLock::new(), earlier: Mutex::default() }
     }
 
+    pub(super) fn target(&self) -> &dyn Prover {
+        &self.target
+    }
+
     /// The name of the target's build; `None` of a wrapper script.
     pub(crate) fn name_own(&self) -> Option<&str> {
         self.own_name.get_or_init(|| name_build(self.target.solver())).as_deref()

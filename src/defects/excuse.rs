@@ -8,7 +8,10 @@ use std::time::Duration;
 
 use super::builds::{Builds, Harm};
 use super::identity::Identity;
+use super::oracle::correctness::FindingKind;
 use super::oracle::prover::Prover;
+use super::oracle::testimony::Testimony;
+use super::oracle::worth::ModelVerdict;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
 
@@ -71,6 +74,28 @@ impl Trial<'_> {
 
         let mut asked = failure.is_in_build.borrow_mut();
         *asked.entry(name.clone()).or_insert_with(|| self.is_shared_by(&*earlier, failure))
+    }
+
+    /// Whether a model settles a contradiction for the target: its own holds, or the reference's
+    /// does not.
+    pub(crate) fn clears_target(
+        self,
+        reference: &dyn Prover,
+        script: &Script,
+        kind: FindingKind,
+    ) -> bool {
+        let Some(builds) = self.builds else { return false };
+        let hear = |prover: &dyn Prover| Testimony::of(prover, script, self.limit, self.interrupt);
+
+        match kind {
+            FindingKind::SolutionUnsoundness => {
+                hear(builds.target()).is_ok_and(|it| it.verdict == ModelVerdict::Satisfies)
+            }
+            FindingKind::RefutationUnsoundness => {
+                hear(reference).is_ok_and(|it| it.model_is_wrong())
+            }
+            _ => false,
+        }
     }
 
     /// Whether another solver fails on all its scripts too. A run that is stopped shows nothing.

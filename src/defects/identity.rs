@@ -310,6 +310,18 @@ mod tests {
     }
 
     #[test]
+    fn a_comparison_that_only_holds_the_faulty_term_tells_no_causes_apart() {
+        let crash = |original: u32, operators: &str| {
+            read(&format!(
+                "kind = 'crash'; fault = 'm'; original = '{original}'; operators = [{operators}]"
+            ))
+        };
+
+        assert!(crash(1, "'div'").covers(&crash(2, "'>', 'div'")));
+        assert!(!crash(1, "'<'").covers(&crash(2, "'>'")));
+    }
+
+    #[test]
     fn a_probable_cause_covers_the_failures_of_its_own_build() {
         let crash = |operator, build| {
             read(&format!("kind = 'crash'; fault = 'm'; operators = ['{operator}']"))

@@ -129,6 +129,8 @@ fn the_faults_of_the_reference_excuse_nothing() {
     story.build("old", &[("str.to_code", "UNSAT")]);
     story.build("new", &[]);
     has(&story.night(0, &[TO_CODE], ""), &["only the reference has it"]);
+    // The target's model holds, so that contradiction needs no further check.
+    story.night(0, &[TO_CODE], "--no-hunt");
 
     story.build("old", &[]);
     story.build("new", &[("str.to_code", "UNSAT")]);

@@ -1,6 +1,11 @@
 //! Compares two causes clue by clue.
 
+use std::collections::BTreeSet;
+
 use super::{GROWING, Identity};
+
+/// An assertion needs some comparison, so one of these mostly just holds the term that is at fault.
+const HOLDERS: [&str; 4] = ["<", "<=", ">", ">="];
 
 /// How sure it is that two causes are one. The surer is the greater.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -88,8 +93,10 @@ impl Clue {
 
 /// Only a reduction shows which operators a failure needs.
 fn compare_operators(one: &Identity, other: &Identity) -> Option<Agreement> {
-    let ours = &one.operators;
-    let theirs = &other.operators;
+    // Histories from before format 9 must keep their numbers, and so their stricter comparison.
+    let ignores_holders = one.original.is_some() || other.original.is_some();
+    let ours = &list_needed(one, ignores_holders);
+    let theirs = &list_needed(other, ignores_holders);
     // A function says far more than a signal.
     let are_in_one_function = one.is_slow() && one.place.is_some() && one.place == other.place;
 
@@ -105,6 +112,17 @@ fn compare_operators(one: &Identity, other: &Identity) -> Option<Agreement> {
         _ => are_in_one_function && (ours.is_subset(theirs) || theirs.is_subset(ours)),
     };
     Some(if are_compatible { Agreement::Compatible } else { Agreement::Different })
+}
+
+fn list_needed(cause: &Identity, ignores_holders: bool) -> BTreeSet<&str> {
+    let all = cause.operators.iter().map(String::as_str);
+    let needed: BTreeSet<&str> = all.clone().filter(|it| !HOLDERS.contains(it)).collect();
+
+    if ignores_holders && !cause.is_unreduced && !needed.is_empty() {
+        needed
+    } else {
+        all.collect()
+    }
 }
 
 impl Identity {

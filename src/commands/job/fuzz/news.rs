@@ -195,8 +195,8 @@ impl<'a> Night<'a> {
         self.reference.is_some_and(|it| self.excuses.trial.is_shared_by(it, failure))
     }
 
-    /// The first suspect on which the target has failed, and which is neither checked nor shown to
-    /// be old by a run.
+    /// The first suspect on which the target has failed, and which is neither checked nor shown by a
+    /// run to be old or harmless.
     pub(super) fn find_unchecked_fault(self) -> Option<String> {
         let Hearings { store, target, build, .. } = self.hearings;
         let store = store?;
@@ -207,12 +207,15 @@ impl<'a> Night<'a> {
             let is_open = |&(suspect, kind): &(&Suspect, FindingKind)| {
                 let script = suspect.script();
                 let identity = Identity::of_suspect(kind, target, &script).in_build(build);
-                let scripts = || Some(vec![(self.run.path(&suspect.name), script)]);
+                let scripts = || Some(vec![(self.run.path(&suspect.name), script.clone())]);
                 let failure = Failure::new(identity, Harm::Wrong(kind), scripts);
 
                 !night.excuses.is_known(&failure)
                     && night.excuses.find_decision(&failure).is_none()
                     && !night.is_shared_by_reference(&failure)
+                    && !night
+                        .reference
+                        .is_some_and(|it| night.excuses.trial.clears_target(it, &script, kind))
             };
 
             let mut unchecked = store.list_faults().filter(|(it, _)| !store.has_heard(it));
