@@ -232,15 +232,24 @@ pub(crate) fn group_by_cause<T>(
     items: impl IntoIterator<Item = T>,
     identify: impl Fn(&T) -> Identity,
 ) -> Vec<Vec<T>> {
-    let mut groups: Vec<(Identity, Vec<T>)> = Vec::new();
+    let identified = items.into_iter().map(|it| (identify(&it), it));
+    let groups = group_with_first(identified, |(first, _), (own, _)| first.is_like(own));
+    groups.into_iter().map(|group| group.into_iter().map(|(_, it)| it).collect()).collect()
+}
+
+/// Puts each item into the first group whose first item it `joins`, and keeps their order.
+pub(crate) fn group_with_first<T>(
+    items: impl IntoIterator<Item = T>,
+    joins: impl Fn(&T, &T) -> bool,
+) -> Vec<Vec<T>> {
+    let mut groups: Vec<Vec<T>> = Vec::new();
     for item in items {
-        let identity = identify(&item);
-        match groups.iter_mut().find(|(first, _)| first.is_like(&identity)) {
-            Some((_, group)) => group.push(item),
-            None => groups.push((identity, vec![item])),
+        match groups.iter_mut().find(|group| joins(&group[0], &item)) {
+            Some(group) => group.push(item),
+            None => groups.push(vec![item]),
         }
     }
-    groups.into_iter().map(|(_, group)| group).collect()
+    groups
 }
 
 /// A slow defect of one of several runs.

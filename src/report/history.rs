@@ -11,7 +11,7 @@ use super::study::{Run, Study};
 use crate::defects::decisions::{Decision, Decisions};
 use crate::defects::guard::recheck::KnownDefect;
 use crate::defects::hunt::outcome::Defect;
-use crate::defects::identity::Identity;
+use crate::defects::identity::{Identity, group_with_first};
 use crate::defects::results::name_of;
 use crate::fuzzing::record::read_summary;
 use msf_support::order::Order;
@@ -55,7 +55,8 @@ impl<'a> History<'a> {
         let mut nights: Vec<&Run> = study.runs().collect();
         nights.order_by_key(|it| it.environment.as_ref().map(|it| it.started_at));
 
-        let groups = group(nights.iter().flat_map(|night| list_sightings(night)));
+        let sightings = nights.iter().flat_map(|night| list_sightings(night));
+        let groups = group_with_first(sightings, joins);
         let mut causes: Vec<Cause<'_>> = (1..)
             .zip(groups)
             .map(|(number, sightings)| Cause { number, sightings, fixed: None, decision: None })
@@ -94,23 +95,12 @@ impl Cause<'_> {
     }
 }
 
-/// Groups the sightings with the first of their cause. What a later night has reported as new joins
+/// Whether a sighting has the cause of a `first` one. What a later night has reported as new joins
 /// only a cause that is the same beyond doubt.
-fn group<'a>(sightings: impl Iterator<Item = Sighting<'a>>) -> Vec<Vec<Sighting<'a>>> {
-    let mut groups: Vec<Vec<Sighting<'a>>> = Vec::new();
-    for sighting in sightings {
-        let is_its_cause = |first: &Sighting<'_>| {
-            let is_apart = sighting.is_news && first.night.root != sighting.night.root;
-            first.identity.is_like(&sighting.identity)
-                && (!is_apart || first.identity.covers(&sighting.identity))
-        };
-
-        match groups.iter_mut().find(|it| is_its_cause(&it[0])) {
-            Some(group) => group.push(sighting),
-            None => groups.push(vec![sighting]),
-        }
-    }
-    groups
+fn joins(first: &Sighting<'_>, sighting: &Sighting<'_>) -> bool {
+    let is_apart = sighting.is_news && first.night.root != sighting.night.root;
+    first.identity.is_like(&sighting.identity)
+        && (!is_apart || first.identity.covers(&sighting.identity))
 }
 
 fn list_sightings(night: &Run) -> Vec<Sighting<'_>> {

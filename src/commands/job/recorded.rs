@@ -76,7 +76,7 @@ pub(crate) fn check_same(
         now.name,
         now.version
     );
-    if is_rebuilt(solver, before) {
+    if is_rebuilt(solver, &now, before) {
         say!(
             "warning: the {role}, {}, has changed since the run began: the results may mix two \
              builds",
@@ -100,10 +100,9 @@ pub(crate) fn record(solver: &Solver) -> SolverRecord {
     }
 }
 
-/// Whether a solver is another build than the recorded one. Without a digest, the time of its file
-/// tells.
-fn is_rebuilt(solver: &Solver, before: &SolverRecord) -> bool {
-    let now = record(solver);
+/// Whether a solver, whose record is `now`, is another build than it was. Without a digest, the time
+/// of its file tells.
+fn is_rebuilt(solver: &Solver, now: &SolverRecord, before: &SolverRecord) -> bool {
     let is_users = matches!(solver.profile.source, Source::Path { .. });
 
     match before.build {
@@ -125,7 +124,7 @@ pub(crate) fn find_unchanged(
         let solver = SolverSpec::parse(named).ok().and_then(|it| find(&it, &profiles, &cache).ok());
         let before = environment.solvers.get(role);
         solver
-            .filter(|it| !before.is_some_and(|before| is_rebuilt(it, before)))
+            .filter(|it| !before.is_some_and(|before| is_rebuilt(it, &record(it), before)))
             .ok_or_else(|| format!("the {role}, {named}, has changed since the run began"))
     };
     let target = look_up(&config.target, "target");

@@ -195,9 +195,12 @@ impl Store {
     pub(crate) fn has_heard(&self, suspect: &Suspect) -> bool {
         let Tally { asked, internal_errors, .. } = &self.answers.tally;
         let has_failed = internal_errors.iter().any(|it| it.seed == suspect.name);
-        let has_finding = || self.findings().seen().iter().any(|it| it.seed == suspect.name);
 
-        asked.contains_key(&suspect.name) && (!has_failed || has_finding())
+        asked.contains_key(&suspect.name) && (!has_failed || self.has_finding(suspect))
+    }
+
+    pub(crate) fn has_finding(&self, suspect: &Suspect) -> bool {
+        self.findings().seen().iter().any(|it| it.seed == suspect.name)
     }
 
     /// Returns a line of progress if the fact is a report.

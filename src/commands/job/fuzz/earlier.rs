@@ -206,13 +206,11 @@ impl Earlier {
             self.list_unfinished().filter(|it| !it.has_summary || it.unchecked_fault.is_some())
         {
             let store = read_store(&run.root)?;
-            let has_finding =
-                |it: &Suspect| store.findings().seen().iter().any(|seen| seen.seed == it.name);
             let is_excused =
                 |it: &&Suspect| run.unchecked_fault.as_ref().is_some_and(|first| it.name != *first);
 
             let faults = || store.list_faults().map(|(suspect, _)| suspect);
-            let unreported = faults().filter(|it| !run.has_summary && has_finding(it));
+            let unreported = faults().filter(|it| !run.has_summary && store.has_finding(it));
             let unchecked = faults().filter(|it| !store.has_heard(it)).skip_while(is_excused);
             scripts.extend(
                 unreported.chain(unchecked.take(MOST_UNCHECKED)).map(|it| it.script().compacted()),

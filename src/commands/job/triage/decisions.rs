@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use crate::commands::job::decisions::in_force;
 use crate::commands::job::excuses::Excuses;
 use crate::defects::builds::Harm;
 use crate::defects::excuse::{Failure, Scripts};
@@ -17,6 +18,11 @@ pub(super) fn note_decisions(
     build: Option<&str>,
     excuses: Excuses<'_>,
 ) {
+    // An identity parses its script, and a triage writes its list often.
+    if in_force().all().is_empty() {
+        return;
+    }
+
     for defect in &list.defects {
         let identity = Identity::of_defect(Some(&defect.cause), &defect.script).in_build(build);
         let failure = Failure::new(identity, Harm::Slow, || list_scripts(defect, store));
