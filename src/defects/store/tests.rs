@@ -21,6 +21,7 @@ mod diagnoses;
 pub(super) mod examiner;
 mod folders;
 mod probable_causes;
+mod published;
 mod rewrites;
 mod unreduced;
 
