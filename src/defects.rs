@@ -9,12 +9,13 @@ pub(crate) mod stability; // one script in many forms on one solver
 pub(crate) mod explain; // where a slow run's time goes
 pub(crate) mod growth; // templates on which the target's time grows too fast
 pub(crate) mod shape; // which scripts are equal up to names and literals
+pub(crate) mod cause; // the clues to a cause, and whether two failures have one
 pub(crate) mod reports; // the texts of reports, lists and issues
 pub(crate) mod hunt; // the search for wrong answers and crashes
 pub(crate) mod builds; // earlier builds of the target, and whether they fail too
 pub(crate) mod store; // slow scripts → one defect per cause
 pub(crate) mod results; // what a path that a user names is, and what it holds
-pub(crate) mod identity; // whether defects of different runs have one cause
+pub(crate) mod identity; // the causes of the defects and findings in a folder
 pub(crate) mod excuse; // whether a known cause excuses a failure
 pub(crate) mod decisions; // what maintainers have decided on causes
 pub(crate) mod compare; // what another version does to a user's queries

@@ -14,7 +14,6 @@ use super::oracle::prover::{InstalledProver, Prover};
 use super::oracle::testimony::Testimony;
 use super::oracle::worth::ModelVerdict;
 use msf_smt::smtlib::script::Script;
-use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::provision::{Cache, find_build, name_build};
 use msf_support::note;
@@ -27,42 +26,58 @@ pub(crate) enum Harm {
     Wrong(FindingKind),
 }
 
+/// A target that has builds: an installed solver, or a test's scripted one.
+pub(crate) trait Built: Prover + Send {
+    /// `None` of a wrapper script.
+    fn name_build(&self) -> Option<String>;
+
+    /// `None` if that build is not kept.
+    fn open_build(&self, name: &str) -> Option<Arc<dyn Built>>;
+}
+
+impl Built for InstalledProver {
+    fn name_build(&self) -> Option<String> {
+        name_build(self.solver())
+    }
+
+    fn open_build(&self, name: &str) -> Option<Arc<dyn Built>> {
+        let cache = Cache::locate().ok()?;
+        let Some(build) = find_build(name, self.solver(), &cache) else {
+            note::once(&format!(
+                "{} lacks the build in which a known cause was judged, so only clues tell it from \
+                 new ones: keep its targets/ between nights",
+                cache.folder().display()
+            ));
+            return None;
+        };
+        Some(Arc::new(InstalledProver::new(build)))
+    }
+}
+
 /// The target, and those of its earlier builds that the cache has.
 pub(crate) struct Builds {
-    target: InstalledProver,
+    target: Box<dyn Built>,
     own_name: OnceLock<Option<String>>,
-    earlier: Mutex<HashMap<String, Option<Arc<InstalledProver>>>>,
+    earlier: Mutex<HashMap<String, Option<Arc<dyn Built>>>>,
 }
 
 impl Builds {
-    pub(crate) fn of(target: Solver) -> Self {
-        let target = InstalledProver::new(target);
-        Builds { target, own_name: OnceLock::new(), earlier: Mutex::default() }
+    pub(crate) fn of(target: impl Built + 'static) -> Self {
+        Builds { target: Box::new(target), own_name: OnceLock::new(), earlier: Mutex::default() }
     }
 
-    pub(super) fn target(&self) -> &dyn Prover {
-        &self.target
+    pub(crate) fn target(&self) -> &dyn Prover {
+        &*self.target
     }
 
     /// The name of the target's build; `None` of a wrapper script.
     pub(crate) fn name_own(&self) -> Option<&str> {
-        self.own_name.get_or_init(|| name_build(self.target.solver())).as_deref()
+        self.own_name.get_or_init(|| self.target.name_build()).as_deref()
     }
 
     /// The build of this name, unless it is the target's own or the cache lacks it.
-    pub(crate) fn find_earlier(&self, name: &str) -> Option<Arc<InstalledProver>> {
-        let open = || {
-            let cache = Cache::locate().ok().filter(|_| self.name_own() != Some(name))?;
-            let build = find_build(name, self.target.solver(), &cache);
-            if build.is_none() {
-                note::once(&format!(
-                    "{} lacks the build in which a known cause was judged, so only clues tell it \
-                     from new ones: keep its targets/ between nights",
-                    cache.folder().display()
-                ));
-            }
-            build.map(|it| Arc::new(InstalledProver::new(it)))
-        };
+    pub(crate) fn find_earlier(&self, name: &str) -> Option<Arc<dyn Built>> {
+        let open = || (self.name_own() != Some(name)).then(|| self.target.open_build(name))?;
         self.earlier.lock().entry(name.to_owned()).or_insert_with(open).clone()
     }
 
@@ -86,9 +101,10 @@ impl Builds {
                 let may_be_wrong = match kind {
                     FindingKind::InvalidModel => theirs.model_is_wrong(),
                     FindingKind::RefutationUnsoundness => says("unsat"),
+                    FindingKind::Disagreement => true,
                     _ => says("sat") && theirs.verdict != ModelVerdict::Satisfies,
                 };
-                Ok(may_be_wrong && theirs.symptom() == hear(&self.target)?.symptom())
+                Ok(may_be_wrong && theirs.symptom() == hear(self.target())?.symptom())
             }
             Harm::Slow => {
                 let judge = Judge::new(interrupt);
@@ -99,7 +115,7 @@ impl Builds {
 
                 // Both may be near the limit, on either side of it.
                 let longer = still_slower_than(theirs.seconds());
-                Ok(judge.run(&self.target, script, longer)?.is_solved())
+                Ok(judge.run(self.target(), script, longer)?.is_solved())
             }
         }
     }

@@ -9,7 +9,7 @@ use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
 use self::blocks::{HEADER, keep_comments, split_blocks, update};
-use super::identity::Identity;
+use crate::defects::cause::Identity;
 use msf_support::storage::write_atomically;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

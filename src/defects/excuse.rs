@@ -7,11 +7,11 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::builds::{Builds, Harm};
-use super::identity::Identity;
 use super::oracle::correctness::FindingKind;
 use super::oracle::prover::Prover;
 use super::oracle::testimony::Testimony;
 use super::oracle::worth::ModelVerdict;
+use crate::defects::cause::Identity;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
 

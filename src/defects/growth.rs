@@ -21,6 +21,7 @@ mod reduction;
 
 pub(crate) use chain::{Chain, Step};
 pub(crate) use counts::CountedGrowth;
+pub(crate) use function::Function;
 pub(crate) use growing::Growing;
 pub(crate) use law::Law;
 pub(crate) use recognition::recognise;

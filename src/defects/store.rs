@@ -2,7 +2,7 @@
 //! experiments all use this one store and one policy. [`answers`] has what is not about time.
 //!
 //! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those
-//! facts by the [`rules`], and the probable causes of unexamined candidates by [`probable_causes`].
+//! facts by their [`clues`], and the probable causes of unexamined candidates by [`probable_causes`].
 //! [`Store::advance`] does the most useful steps, [`analysis`] has the steps that find a cause, and
 //! [`views`] writes the folders and lists that users read.
 //!
@@ -34,14 +34,15 @@ pub(crate) mod reuse;
 mod judging;
 mod link;
 mod masking;
-mod operators;
 mod pending;
-mod clues;
+mod place;
 mod probable_causes;
 mod plan;
 mod probes;
-mod rules;
+mod clues;
+mod membership;
 pub(crate) mod session;
+mod seeds;
 mod signature;
 mod simplification;
 mod steps;
@@ -49,21 +50,20 @@ mod state;
 mod task;
 pub(crate) mod views;
 
-pub(crate) use answers::{AnswerFact, Source, Suspect};
+pub(crate) use answers::{AnswerFact, Owner, Source, Suspect};
 pub(crate) use avoidance::Avoided;
 pub(crate) use candidates::{Candidate, Folder};
 pub(crate) use census::{CountedCause, census};
-pub(crate) use clues::Clues;
 pub(crate) use dispatch::Ended;
 pub(crate) use entry::Entry;
 pub(crate) use event::{
     Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Origin, Reduced,
     Setting, Stored,
 };
-pub(crate) use examine::{Error, Examine};
 #[cfg(test)]
-pub(crate) use examine::{Runs, Work};
-pub(crate) use operators::Operators;
+pub(crate) use examine::{Depth, Panel, Runs, Work};
+pub(crate) use examine::{Error, Examine};
+pub(crate) use place::Place;
 pub(crate) use plan::{Goal, Plan, Searched};
 pub(crate) use probes::{MOST_PROBES, PROBE, Prober, Probing, Settled};
 pub(crate) use session::{Session, Solvers};

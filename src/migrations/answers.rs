@@ -5,14 +5,14 @@ use std::fs;
 use std::path::Path;
 
 use crate::defects::hunt::findings::{Details, Fact, Report, Sighting};
-use crate::defects::hunt::outcome::{Defect, Outcome, Seen, names as hunt_names};
-use crate::defects::hunt::unchecked::{SuspectRow, read_outcome};
+use crate::defects::hunt::outcome::{Defect, Outcome, Seen, names as hunt_names, read_outcome};
+use crate::defects::hunt::unchecked::SuspectRow;
 use crate::defects::oracle::correctness::programs;
 use crate::defects::oracle::model::remove_printing;
 use crate::defects::shape::shape;
 use crate::defects::store::{AnswerFact, Source, Store, Suspect};
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
-use msf_support::storage::{RecordError, names};
+use msf_support::storage::{RecordError, names, read_rows};
 
 /// Gives the store of a run the suspects and findings that only its folders have.
 pub(crate) fn complete_answers(store: &mut Store, root: &Path) -> Result<(), RecordError> {
@@ -21,7 +21,7 @@ pub(crate) fn complete_answers(store: &mut Store, root: &Path) -> Result<(), Rec
     }
 
     let dialect = store.setting().dialect;
-    for row in SuspectRow::read_all(root)? {
+    for row in read_suspects(root)? {
         let name = row.name();
         let Ok(text) = fs::read_to_string(root.join(&name)) else { continue };
 
@@ -80,4 +80,9 @@ fn with_shape(defect: &Defect, folder: &Path) -> Defect {
         defect.shape = format!("{:032x}", shape(&script));
     }
     defect
+}
+
+/// Those of the run in `root`, in the order in which they were found.
+pub(super) fn read_suspects(root: &Path) -> Result<Vec<SuspectRow>, RecordError> {
+    read_rows(&root.join(names::SUSPECT_TABLE))
 }

@@ -4,7 +4,8 @@ use std::path::PathBuf;
 
 use super::history::{History, Sighting};
 use super::study::{Distinct, Run, Study};
-use crate::defects::identity::{Identity, OfRun, group_across_runs};
+use crate::defects::cause::Identity;
+use crate::defects::identity::{OfRun, group_across_runs};
 use crate::defects::reports::{CauseReport, Doubt};
 use crate::fuzzing::record::format::DefectState;
 use msf_support::order::Order;

@@ -8,10 +8,10 @@ use serde::Deserialize;
 
 use super::causes::of_run;
 use super::study::{Run, Study};
+use crate::defects::cause::{Identity, group_with_first};
 use crate::defects::decisions::{Decision, Decisions};
 use crate::defects::guard::recheck::KnownDefect;
 use crate::defects::hunt::outcome::Defect;
-use crate::defects::identity::{Identity, group_with_first};
 use crate::defects::results::name_of;
 use crate::fuzzing::record::read_summary;
 use msf_support::order::Order;

@@ -2,25 +2,25 @@
 
 use std::path::{Path, PathBuf};
 
-use super::decisions::in_force;
 use super::fuzz::earlier::Earlier;
 use super::input::read_script;
 use crate::defects::builds::Harm;
-use crate::defects::decisions::Decision;
+use crate::defects::cause::Identity;
+use crate::defects::decisions::{Decision, Decisions};
 use crate::defects::excuse::{Failure, Scripts, Trial};
 use crate::defects::hunt::outcome::{Defect, names};
-use crate::defects::identity::Identity;
 use crate::defects::store::{Store, Suspect};
 
 #[derive(Clone, Copy)]
 pub(super) struct Excuses<'a> {
     pub(super) earlier: &'a Earlier,
+    pub(super) decisions: &'a Decisions,
     pub(super) trial: Trial<'a>,
 }
 
-impl Excuses<'_> {
-    pub(super) fn find_decision(self, failure: &Failure<'_>) -> Option<&'static Decision> {
-        let mut standing = in_force().all().iter().filter(|it| !self.earlier.has_ended(it));
+impl<'a> Excuses<'a> {
+    pub(super) fn find_decision(self, failure: &Failure<'_>) -> Option<&'a Decision> {
+        let mut standing = self.decisions.all().iter().filter(|it| !self.earlier.has_ended(it));
         standing.find(|it| self.trial.excuses(&it.cause, failure))
     }
 
@@ -55,7 +55,9 @@ impl<'a> Hearings<'a> {
 
             let suspects = self.store.into_iter().flat_map(|it| it.list_suspects_of(finding));
             let further = suspects.filter(|it| it.name != finding.seed);
-            scripts.extend(further.map(|it| (self.locate(it), it.script())));
+            for suspect in further {
+                scripts.push((self.locate(suspect), suspect.script().ok()?));
+            }
             Some(scripts)
         })
     }

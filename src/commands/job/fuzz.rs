@@ -10,6 +10,8 @@ mod news;
 mod roles;
 mod seeds;
 mod summary;
+#[cfg(test)]
+mod tests;
 
 use std::path::{Path, PathBuf};
 

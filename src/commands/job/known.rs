@@ -6,6 +6,7 @@ use std::path::Path;
 use super::input::parsed;
 use super::patterns::KnownFile;
 use super::recorded::{read_standing, read_store};
+use crate::defects::identity::name_release;
 use crate::defects::reports::growth::PROGRAM;
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::{Scope, Standing};
@@ -41,10 +42,12 @@ fn add_parts(
                 import::as_known(store, &read_store(path)?, path, scope, &standing);
 
                 // A triage with a store of its own has its own numbers, and may have another build.
-                let standing = Standing { build: None, reported: None, ..standing };
                 for triage in part.triages()? {
-                    let other = Store::read(&triage)?;
-                    other.inspect(|it| import::as_known(store, it, path, scope, &standing));
+                    if let Some(other) = Store::read(&triage)? {
+                        let is_other_build = standing.is_other_build;
+                        let standing = Standing { is_other_build, ..assess_triage(&other) };
+                        import::as_known(store, &other, path, scope, &standing);
+                    }
                 }
             }
             // A hunt's scripts are not slow.
@@ -53,12 +56,17 @@ fn add_parts(
             PathKind::File if path.ends_with(SCRIPT) && path.with_file_name(REDUCED).exists() => {}
             PathKind::File => add_file(store, path)?,
             _ => match Store::read(path)? {
-                Some(other) => import::as_known(store, &other, path, scope, &Standing::default()),
+                Some(other) => import::as_known(store, &other, path, scope, &assess_triage(&other)),
                 None => add_parts(store, &part.contents()?, scope, build)?,
             },
         }
     }
     Ok(())
+}
+
+/// A triage keeps no build, but a release can be asked again.
+fn assess_triage(store: &Store) -> Standing {
+    Standing { build: name_release(&store.setting().conditions.target), ..Standing::default() }
 }
 
 fn add_file(store: &mut Store, file: &Path) -> anyhow::Result<()> {

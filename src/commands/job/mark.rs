@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, bail, ensure};
 
 use super::decisions::{self, DecisionsFile};
+use crate::defects::cause::Identity;
 use crate::defects::decisions::{Decision, Decisions, Original};
-use crate::defects::identity::Identity;
 use crate::defects::results::{PathKind, name_of, parts_at};
 use crate::report::history::History;
 use crate::report::study::Study;

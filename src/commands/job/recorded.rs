@@ -15,7 +15,7 @@ use crate::fuzzing::record::format::{Environment, SolverRecord};
 use crate::fuzzing::record::{read_environment, read_summary};
 use crate::migrations::{self, config_of_run};
 use msf_solvers::solver::installed::Solver;
-use msf_solvers::solver::profile::{SolverSpec, Source, Version};
+use msf_solvers::solver::profile::{SolverSpec, Version};
 use msf_solvers::solver::provision::{Cache, find, known_profiles, name_build};
 use msf_support::stderr::say;
 use msf_support::storage::{RecordError, names, version};
@@ -46,6 +46,17 @@ pub(crate) fn recorded(root: &Path) -> anyhow::Result<(RunConfig, Environment)> 
 /// The store of an earlier run, of any format.
 pub(crate) fn read_store(root: &Path) -> anyhow::Result<Store> {
     Ok(migrations::read_store(root, &recorded(root)?.0.store_setting())?)
+}
+
+/// The same with its suspects and findings, but without the candidates that only an old run's
+/// folders have.
+pub(crate) fn read_answers(root: &Path) -> anyhow::Result<Store> {
+    let mut store = match Store::read(root)? {
+        Some(store) => store,
+        None => Store::new(root, recorded(root)?.0.store_setting()),
+    };
+    migrations::complete_answers(&mut store, root)?;
+    Ok(store)
 }
 
 /// The labels of an earlier run's target and reference, with their recorded versions.
@@ -103,11 +114,13 @@ pub(crate) fn record(solver: &Solver) -> SolverRecord {
 /// Whether a solver, whose record is `now`, is another build than it was. Without a digest, the time
 /// of its file tells.
 fn is_rebuilt(solver: &Solver, now: &SolverRecord, before: &SolverRecord) -> bool {
-    let is_users = matches!(solver.profile.source, Source::Path { .. });
-
     match before.build {
         Some(_) => before.build != now.build,
-        None => is_users && before.modified_at.is_some() && before.modified_at != now.modified_at,
+        None => {
+            solver.is_own_build()
+                && before.modified_at.is_some()
+                && before.modified_at != now.modified_at
+        }
     }
 }
 
@@ -133,7 +146,7 @@ pub(crate) fn find_unchanged(
 
 /// How far a run with the target `build` can rely on the run in `root`.
 pub(crate) fn read_standing(root: &Path, build: Option<&str>) -> anyhow::Result<Standing> {
-    let listed = read_summary(root)?.and_then(|it| it.aftermath.reported);
+    let aftermath = read_summary(root)?.map_or_default(|it| it.aftermath);
 
     // Earlier releases list nothing. Formats 1 and 2 have neither a store nor a `summary.md`.
     let version = read_environment(root)?.version.parse::<Version>();
@@ -144,6 +157,7 @@ pub(crate) fn read_standing(root: &Path, build: Option<&str>) -> anyhow::Result<
     Ok(Standing {
         is_other_build: build.is_none() || judged_in.as_deref() != build,
         build: judged_in,
-        reported: listed.or_else(|| (!has_reported_all).then(Vec::new)),
+        excused_in: aftermath.excused_in,
+        reported: aftermath.reported.or_else(|| (!has_reported_all).then(Vec::new)),
     })
 }

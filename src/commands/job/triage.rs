@@ -17,6 +17,7 @@ use std::time::{Duration, Instant};
 use self::decisions::note_decisions;
 use self::findings::{Hunts, link_findings, list_own};
 use self::gather::Runs;
+use super::decisions::in_force;
 use crate::commands::gate::{Gate, describe_gap};
 use crate::commands::job::excuses::{Excuses, Hearings};
 use crate::commands::job::fuzz::aftermath::update_summary;
@@ -433,7 +434,7 @@ impl Triaging<'_> {
         let builds = &self.session.builds;
         let limit = self.args.confirm_limit.unwrap_or(self.args.limit);
         let trial = Trial { builds: Some(builds), limit, interrupt: self.interrupt };
-        let excuses = Excuses { earlier: &self.known, trial };
+        let excuses = Excuses { earlier: &self.known, decisions: in_force(), trial };
         let hearings = Hearings {
             folder: &self.findings.path,
             store: Some(store),

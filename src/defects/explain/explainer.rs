@@ -11,7 +11,7 @@ use msf_solvers::coverage::FunctionTable;
 use msf_solvers::evaluate::{EvaluateError, Fusion, Instrumented, Observe};
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
-use msf_solvers::solver::profile::{ProfileError, Profiles, SolverSpec, Source};
+use msf_solvers::solver::profile::{ProfileError, Profiles, SolverSpec};
 use msf_solvers::solver::provision::{Cache, ProvisionError, find};
 
 /// What ends a run that counts lines.
@@ -109,9 +109,7 @@ fn instrumented(
             "There is no instrumented build of {}, so nothing was counted.",
             target.label()
         )),
-        Err(_)
-            if matches!(target.profile.source, Source::Path { .. }) && twin.name.contains('/') =>
-        {
+        Err(_) if target.is_own_build() && twin.name.contains('/') => {
             Err("Exact line counts need an instrumented build: `gcov-tools/README.md` says how to \
                  make one."
                 .to_owned())

@@ -68,10 +68,9 @@ impl Step {
 }
 
 impl Chain {
-    /// Whether the same function repeats the same work. Only counts can tell.
-    pub(super) fn is_same_as(&self, other: &Chain) -> Option<bool> {
-        let are_counted = self.not_counted.is_none() && other.not_counted.is_none();
-        are_counted.then(|| self.function == other.function && self.repeater == other.repeater)
+    /// The function with the loop and its repeater, if counts have shown them.
+    pub(crate) fn name_counted(&self) -> Option<(&str, &str)> {
+        self.not_counted.is_none().then_some((&self.function, &self.repeater))
     }
 }
 

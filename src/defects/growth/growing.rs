@@ -41,13 +41,6 @@ impl Growing {
         self.chain.as_ref().map(|it| it.function.as_str()).or(self.function.name.as_deref())
     }
 
-    /// Whether one fix would cure both. Samples decide until both have counts.
-    pub(crate) fn has_loop_of(&self, other: &Growing) -> bool {
-        let chains = self.chain.as_ref().zip(other.chain.as_ref());
-        let by_counts = chains.and_then(|(ours, theirs)| ours.is_same_as(theirs));
-        by_counts.unwrap_or_else(|| self.function.is_same_as(&other.function))
-    }
-
     pub(super) fn sized(&self) -> SizedScript<'_> {
         SizedScript { template: &self.template, size: self.size }
     }

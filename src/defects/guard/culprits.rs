@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use super::history::Verdict;
-use crate::defects::reports::Culprit;
+use crate::defects::cause::Culprit;
 use crate::defects::results::store_above;
 use crate::defects::store::{Fact, Store};
 

@@ -7,7 +7,7 @@ mod releases;
 
 use super::bisection::{Bisection, Bounds, Order};
 use super::test::{Outcome, Test};
-use crate::defects::reports::Culprit;
+use crate::defects::cause::Culprit;
 pub(crate) use commits::{Build, Commits};
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;

@@ -6,16 +6,55 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::test::{self, Test};
-use crate::defects::identity::Identity;
+use crate::defects::builds::Builds;
+use crate::defects::cause::Identity;
+use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{Prover, Question};
-use crate::defects::oracle::references::as_read;
 use crate::defects::reports::Doubt;
 use crate::defects::store::{Dismissal, Entry, Fact, Origin, Session, Signature, Store, Stored};
+use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
 /// A crash may show in some runs only, so a finding is fixed after so many without it.
 const RUNS_FOR_FIX: usize = 5;
+
+/// The solvers on which known defects are tried: a [`Session`], or a test's scripted ones.
+pub(crate) trait Retest {
+    fn builds(&self) -> &Builds;
+
+    fn reference(&self) -> &dyn Prover;
+
+    fn limit(&self) -> Duration;
+
+    /// The limit of a known slow script that was fixed before, or was not.
+    fn limit_for(&self, entry: &Entry, was_fixed: bool) -> Duration;
+
+    fn may_be_luck(&self, script: &Script, interrupt: &Interrupt) -> Result<bool, OracleError>;
+}
+
+impl Retest for Session {
+    fn builds(&self) -> &Builds {
+        &self.builds
+    }
+
+    fn reference(&self) -> &dyn Prover {
+        &self.references
+    }
+
+    fn limit(&self) -> Duration {
+        Session::limit(self)
+    }
+
+    fn limit_for(&self, entry: &Entry, was_fixed: bool) -> Duration {
+        let usual = if was_fixed { Session::limit(self) } else { self.short_limit() };
+        self.test_limit_of(entry).unwrap_or(usual)
+    }
+
+    fn may_be_luck(&self, script: &Script, interrupt: &Interrupt) -> Result<bool, OracleError> {
+        Session::may_be_luck(self, script, interrupt)
+    }
+}
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own, and is stored")]
@@ -80,7 +119,7 @@ impl KnownDefect {
     /// Tries a finding on the target. One that cannot be tried keeps its state.
     pub(crate) fn recheck_finding(
         &mut self,
-        session: &Session,
+        solvers: &dyn Retest,
         interrupt: &Interrupt,
     ) -> anyhow::Result<()> {
         let was_fixed = self.fixed;
@@ -91,17 +130,18 @@ impl KnownDefect {
             return Ok(());
         };
 
-        let limit = limit.max(session.limit());
+        let limit = limit.max(solvers.limit());
         let test =
             Test { script: script.0, expected, limit, checks_model: true, ..Test::default() };
         let judged_in = self.identity.as_ref().and_then(|it| it.build.as_deref());
-        let is_same_build = judged_in.is_some() && judged_in == session.builds.name_own();
-        self.fixed = !is_same_build && is_gone(&test, was_fixed, session, interrupt)?;
+        let is_same_build = judged_in.is_some() && judged_in == solvers.builds().name_own();
+        self.fixed = !is_same_build && is_gone(&test, was_fixed, solvers, interrupt)?;
 
         self.was_ever_fixed |= was_fixed || self.fixed;
         self.returned = was_fixed && !self.fixed;
         if self.returned {
-            self.script = as_read(&test.script, &session.target).text;
+            self.script =
+                test.script.to_text(solvers.builds().target().dialect()).unwrap_or_default();
         }
         Ok(())
     }
@@ -111,11 +151,11 @@ impl KnownDefect {
 fn is_gone(
     test: &Test,
     was_fixed: bool,
-    session: &Session,
+    solvers: &dyn Retest,
     interrupt: &Interrupt,
 ) -> anyhow::Result<bool> {
     for _ in 0..if was_fixed { 1 } else { RUNS_FOR_FIX } {
-        let tested = test.run(&session.target, interrupt)?;
+        let tested = test.run(solvers.builds().target(), interrupt)?;
         if tested.is_wrong {
             return Ok(false);
         }
@@ -134,7 +174,7 @@ fn is_gone(
 pub(crate) fn recheck(
     before: &BTreeMap<String, KnownDefect>,
     store: &mut Store,
-    session: &Session,
+    solvers: &dyn Retest,
     interrupt: &Interrupt,
 ) -> anyhow::Result<BTreeMap<String, KnownDefect>> {
     let mut reduced = BTreeMap::<String, Vec<usize>>::new();
@@ -155,7 +195,7 @@ pub(crate) fn recheck(
         let (was_fixed, checks) = before.get(&name).map_or((false, 0), |it| (it.fixed, it.checks));
         let mut failing = None;
         for entry in &entries {
-            if !passes(entry, was_fixed, session, interrupt)? {
+            if !passes(entry, was_fixed, solvers, interrupt)? {
                 failing = Some(store.setting().text(&entry.failing()));
                 break;
             }
@@ -164,7 +204,7 @@ pub(crate) fn recheck(
         let script = failing.filter(|_| returned).unwrap_or_default();
         let by_luck = entries.iter().try_fold(returned, |by_luck, entry| {
             let may_be_luck = by_luck && entry.growing().is_none();
-            anyhow::Ok(may_be_luck && session.may_be_luck(entry.script(), interrupt)?)
+            anyhow::Ok(may_be_luck && solvers.may_be_luck(entry.script(), interrupt)?)
         })?;
         let doubt = entries.iter().map(|it| it.doubt()).min().flatten();
         for id in ids.into_iter().filter(|_| fixed) {
@@ -193,12 +233,11 @@ pub(crate) fn recheck(
 fn passes(
     entry: &Entry,
     was_fixed: bool,
-    session: &Session,
+    solvers: &dyn Retest,
     interrupt: &Interrupt,
 ) -> anyhow::Result<bool> {
     let script = &*entry.failing();
-    let usual = if was_fixed { session.limit() } else { session.short_limit() };
-    let limit = session.test_limit_of(entry).unwrap_or(usual);
+    let limit = solvers.limit_for(entry, was_fixed);
 
     let mut test = Test {
         script: script.clone(),
@@ -207,11 +246,11 @@ fn passes(
         ..Test::default()
     };
     if !was_fixed {
-        let reply = session.references.ask(&Question::new(script, limit), interrupt)?;
+        let reply = solvers.reference().ask(&Question::new(script, limit), interrupt)?;
         test.expected =
             reply.answers(script).into_iter().map(|it| it.is_solved().then_some(it)).collect();
     }
-    Ok(match test.run(&session.target, interrupt)?.outcome {
+    Ok(match test.run(solvers.builds().target(), interrupt)?.outcome {
         test::Outcome::Error => was_fixed,
         outcome => outcome == test::Outcome::Pass,
     })

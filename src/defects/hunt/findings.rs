@@ -8,12 +8,15 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use serde::{Deserialize, Serialize};
 
 use super::Found;
-use super::outcome::{Defect, Seen};
+use super::likeness::list_commands;
+use super::outcome::{Defect, Seen, names};
 use super::plainest::options;
+use crate::defects::cause::{Identity, group_by_cause};
 use crate::defects::oracle::correctness::{FindingKind, programs};
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::oracle::testimony::Testimony;
+use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
 use msf_solvers::solver::answer::crash::place_of_crash;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -68,6 +71,18 @@ pub(crate) struct Report {
     pub(crate) details: Details,
     /// `None` if its reduction is at its end.
     pub(crate) progress: Option<Progress>,
+}
+
+impl Report {
+    /// Format 8 has the commands only in the reduced script.
+    fn complete_commands(&mut self) {
+        if self.defect.commands.is_none()
+            && let Some(text) = self.files.get(names::REDUCED)
+            && let Ok(script) = parse_lenient(text, "", &ParseOptions::default())
+        {
+            self.defect.commands = Some(list_commands(&script));
+        }
+    }
 }
 
 /// The keys of `finding.json` beside `defect`.
@@ -164,15 +179,27 @@ impl Findings {
     }
 
     fn renumber(&mut self) {
-        let mut firsts = HashMap::new();
         for (Report { defect, .. }, number) in self.reports.iter_mut().zip(1..) {
             defect.number = format!("{number:03}");
-            let first = defect.likeness.clone().map(|it| *firsts.entry(it).or_insert(number));
-            defect.like = first.filter(|&it| it != number).map(|it| format!("{it:03}"));
+        }
+
+        // Here each version of a solver has findings of its own.
+        let identify = |it: &&mut Report| Identity {
+            solvers: programs(&it.defect.solvers),
+            ..Identity::of_finding(&it.defect)
+        };
+        for group in group_by_cause(&mut self.reports, identify) {
+            let first = group[0].defect.number.clone();
+
+            // A finding of format 7 or earlier lacks clues, and its folder is not written again.
+            for Report { defect, .. } in group.into_iter().filter(|it| !it.files.is_empty()) {
+                defect.like = Some(first.clone()).filter(|it| *it != defect.number);
+            }
         }
     }
 
     fn add(&mut self, mut report: Report) {
+        report.complete_commands();
         self.reports.retain(|it| !(it.defect.unfinished && it.sighting == report.sighting));
 
         if let Some(earlier) = self.reports.iter_mut().find(|it| it.sighting == report.sighting) {

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use super::choices::Minimise;
 use super::findings::{Fact, Findings, Progress, Report, Sighting};
-use super::likeness::Likeness;
+use super::likeness::{Likeness, list_commands};
 use super::origin::Origin;
 use super::outcome::{Defect, names};
 use super::plainest::{options, plainest};
@@ -284,7 +284,7 @@ impl<'a> Jury<'a> {
             once: shown.is_once(),
             unfinished: false,
             like: None,
-            likeness: Likeness::of(found, shown.script()),
+            likeness: Likeness::of(&found.finding, shown.script()),
             shape,
             original: Some(format!("{:032x}", canonical_hash(&found.case.script))),
             bytes: reduced.len(),
@@ -293,6 +293,7 @@ impl<'a> Jury<'a> {
             size_note: small.note.clone(),
             origin,
             operators: operators.filter(|_| finding.kind == FindingKind::Crash).collect(),
+            commands: Some(list_commands(shown.script())),
         };
 
         let files = [

@@ -9,9 +9,11 @@ use serde::{Deserialize, Serialize};
 use super::likeness::Likeness;
 use super::origin::Origin;
 use super::{Ended, Position, Tally};
-use crate::defects::oracle::correctness::{FindingKind, program};
+use crate::defects::cause::Identity;
+use crate::defects::oracle::correctness::{FindingKind, name_solvers, program};
 use msf_support::markdown::Table;
 use msf_support::number::counted;
+use msf_support::storage::{self, RecordError, read_json};
 
 /// The names in a hunt's folder.
 pub(crate) mod names {
@@ -116,10 +118,10 @@ pub(crate) struct Defect {
     /// that goes on finds it again and makes it small.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unfinished: bool,
-    /// The first defect that is probably the same ([`Likeness`]); none if this is the first.
+    /// The first defect that probably has its cause; none if this is the first.
     #[serde(default)]
     pub like: Option<String>,
-    /// By what later findings are probably the same.
+    /// The clues to its cause.
     #[serde(default)]
     pub likeness: Option<Likeness>,
     /// The [`shape`](crate::defects::shape::shape) of the smallest script, hexadecimal.
@@ -143,6 +145,29 @@ pub(crate) struct Defect {
     /// The telling operators of a crash's smallest script. The likeness has those of other kinds.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub operators: BTreeSet<String>,
+    /// The hashes of that script's options, tactics and other such commands. `None` before format 9.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub commands: Option<BTreeSet<String>>,
+}
+
+impl Identity {
+    pub(crate) fn of_finding(finding: &Defect) -> Self {
+        // Before format 9 nothing else told an unreduced finding, and histories count them apart.
+        let is_unreduced = finding.size_note.is_some() && finding.original.is_some();
+        let mut identity = Identity {
+            kind: finding.kind.family().name().to_owned(),
+            solvers: name_solvers(&finding.solvers),
+            original: finding.original.clone(),
+            is_unreduced,
+            ..Identity::of_likeness(&finding.shape, finding.likeness.as_ref())
+        };
+
+        if finding.size_note.is_none() || is_unreduced {
+            identity.operators.extend(finding.operators.iter().cloned());
+            identity.commands.clone_from(&finding.commands);
+        }
+        identity
+    }
 }
 
 impl Outcome {
@@ -320,6 +345,11 @@ impl Defect {
     pub(crate) fn folder(&self, folder: &Path) -> PathBuf {
         folder.join(names::FINDINGS).join(&self.number)
     }
+}
+
+/// What the checks of the run in `root` have come to.
+pub(crate) fn read_outcome(root: &Path) -> Result<Outcome, RecordError> {
+    Ok(read_json(&root.join(storage::names::HUNT).join(names::HUNT))?.unwrap_or_default())
 }
 
 #[cfg(test)]

@@ -1,20 +1,22 @@
 //! The suspects of a run that no hunt has judged: which of them have a probable cause, and in
 //! which order they are worth a check.
 
+use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use super::likeness::Likeness;
-use super::outcome::{Outcome, names as hunt_names};
+use super::findings::Findings;
+use super::tally::Tally;
+use crate::defects::cause::{Clues, Identity, Match, Operators, compare};
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::suspicion::Suspicion;
 use msf_solvers::solver::answer::Answer;
 use msf_support::order::Order;
 use msf_support::storage::rendered::write_if_changed;
-use msf_support::storage::{RecordError, names, read_json, read_rows, table};
+use msf_support::storage::{names, table};
 
 /// The table of probable causes, in the folder of a run's hunt.
 pub(crate) const PROBABLE: &str = "probable.csv";
@@ -54,11 +56,6 @@ impl SuspectRow {
             Suspicion::UnseenModel => None,
         }
     }
-
-    /// Those of the run in `root`, in the order in which they were found.
-    pub(crate) fn read_all(root: &Path) -> Result<Vec<SuspectRow>, RecordError> {
-        read_rows(&root.join(names::SUSPECT_TABLE))
-    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -89,31 +86,38 @@ struct Lead<'a> {
     number: &'a str,
     suspect: &'a SuspectRow,
     /// Those of its reduced script.
-    operators: BTreeSet<&'a str>,
+    operators: Operators,
 }
 
 impl Lead<'_> {
-    fn fits(&self, row: &SuspectRow) -> bool {
-        // Most unseen models are right, whatever their operators.
-        row.suspicion != Suspicion::UnseenModel
-            && (!self.operators.is_empty() || row.reference_result == self.suspect.reference_result)
+    fn fits(&self, row: &SuspectRow, unchecked: &Clues<'_>) -> bool {
+        let cause = Clues { operators: Some(Cow::Borrowed(&self.operators)), ..Clues::default() };
+
+        (!self.operators.is_empty() || row.reference_result == self.suspect.reference_result)
             && row.suspicion == self.suspect.suspicion
             && row.target_result == self.suspect.target_result
-            && self.operators.iter().all(|name| operators_of(row).any(|it| it == *name))
+            && compare(&cause, unchecked).strength >= Match::Probable
     }
+}
+
+/// The most exact lead that a suspect fits. Most unseen models are right, whatever their operators.
+fn find_lead<'a>(row: &SuspectRow, leads: &'a [Lead<'a>]) -> Option<&'a Lead<'a>> {
+    if row.suspicion == Suspicion::UnseenModel || leads.is_empty() {
+        return None;
+    }
+
+    let operators = Some(Cow::Owned(operators_of(row).map(str::to_owned).collect()));
+    let unchecked = Clues { operators, is_unreduced: true, ..Clues::default() };
+    leads.iter().filter(|it| it.fits(row, &unchecked)).max_by_key(|it| it.operators.len())
 }
 
 impl Unchecked {
     /// Those of a run's suspects that its hunt has left.
-    pub(crate) fn among(suspects: Vec<SuspectRow>, outcome: &Outcome) -> Self {
-        let is_checked = |row: &SuspectRow| outcome.tally.asked.contains_key(&row.name());
+    pub(crate) fn among(suspects: Vec<SuspectRow>, tally: &Tally, findings: &Findings) -> Self {
+        let is_checked = |row: &SuspectRow| tally.asked.contains_key(&row.name());
         let (checked, unchecked) = suspects.into_iter().partition::<Vec<_>, _>(is_checked);
 
-        Unchecked::in_order(&checked, unchecked, &list_leads(outcome, &checked))
-    }
-
-    pub(crate) fn of_run(root: &Path, outcome: &Outcome) -> Result<Self, RecordError> {
-        Ok(Unchecked::among(SuspectRow::read_all(root)?, outcome))
+        Unchecked::in_order(&checked, unchecked, &list_leads(findings, &checked))
     }
 
     /// A suspect begins a group if it has an operator that no earlier one of its suspicion has.
@@ -123,8 +127,10 @@ impl Unchecked {
         leads: &[Lead<'_>],
     ) -> Self {
         let tried = count_features(checked.iter());
+        let lead_of: BTreeMap<u32, &Lead<'_>> =
+            unchecked.iter().filter_map(|row| Some((row.id, find_lead(row, leads)?))).collect();
         let probable_row = |row: &SuspectRow| {
-            let lead = leads.iter().filter(|it| it.fits(row)).max_by_key(|it| it.operators.len());
+            let lead = lead_of.get(&row.id);
             let is_like_checked = row.suspicion == Suspicion::UnseenModel
                 && features_of(row).all(|it| tried.contains_key(&it));
             let finding = lead.map(|it| it.number.to_owned());
@@ -160,7 +166,7 @@ impl Unchecked {
             let is_first = seen.len() > before;
             let is_unseen = row.suspicion == Suspicion::UnseenModel;
             // A finding without operators must not hide a fault of an operator that no check had.
-            let is_explained = leads.iter().any(|it| it.fits(&row) && !it.operators.is_empty());
+            let is_explained = lead_of.get(&row.id).is_some_and(|it| !it.operators.is_empty());
             let probable = probable_row(&row).filter(|_| is_unseen || is_explained || !is_first);
 
             all.notable += usize::from(is_first || !is_unseen);
@@ -192,15 +198,15 @@ impl Unchecked {
 }
 
 /// The leads of the checked suspects that have shown a finding.
-fn list_leads<'a>(outcome: &'a Outcome, checked: &'a [SuspectRow]) -> Vec<Lead<'a>> {
+fn list_leads<'a>(findings: &'a Findings, checked: &'a [SuspectRow]) -> Vec<Lead<'a>> {
     let by_name: BTreeMap<String, &SuspectRow> = checked.iter().map(|it| (it.name(), it)).collect();
 
     let mut leads = Vec::new();
-    for finding in outcome.defects.iter().filter(|it| !it.unfinished && !it.once) {
-        let repeated = outcome.seen.iter().filter(|it| it.defect == finding.number);
+    let defects = findings.reports().iter().map(|it| &it.defect);
+    for finding in defects.filter(|it| !it.unfinished && !it.once) {
+        let repeated = findings.seen().iter().filter(|it| it.defect == finding.number);
         let names: BTreeSet<&String> = repeated.map(|it| &it.seed).chain([&finding.seed]).collect();
-        let mut operators = finding.likeness.as_ref().map_or_default(Likeness::operators);
-        operators.extend(finding.operators.iter().map(String::as_str));
+        let operators = Identity::of_finding(finding).operators;
         if operators.is_empty() && names.len() < QUORUM {
             continue;
         }
@@ -240,11 +246,6 @@ fn features_of(row: &SuspectRow) -> impl Iterator<Item = Feature> {
 /// A class is written as `2 assertions: and*1 div*3`.
 fn operators_of(row: &SuspectRow) -> impl Iterator<Item = &str> {
     row.class.split(' ').filter_map(|counted| Some(counted.rsplit_once('*')?.0))
-}
-
-/// What the checks of the run in `root` have come to.
-pub(crate) fn read_outcome(root: &Path) -> Result<Outcome, RecordError> {
-    Ok(read_json(&root.join(names::HUNT).join(hunt_names::HUNT))?.unwrap_or_default())
 }
 
 #[cfg(test)]
@@ -303,7 +304,7 @@ mod tests {
     #[test]
     fn a_frequent_fault_comes_first_although_a_checked_script_had_its_operator() {
         let checked = [row(1, Suspicion::InvalidModel, "div*1 mod*1")];
-        let lead = Lead { number: "001", suspect: &checked[0], operators: ["div"].into() };
+        let lead = Lead { number: "001", suspect: &checked[0], operators: ["div".into()].into() };
         let scripts = ["abs*1", "-*1 mod*1", "mod*1", "mod*2", "+*1 mod*3", "div*2"];
         let unchecked = (2..).zip(scripts).map(|(id, it)| row(id, Suspicion::InvalidModel, it));
 
@@ -314,7 +315,7 @@ mod tests {
     #[test]
     fn a_suspect_with_the_operators_of_a_finding_waits_behind_all_without_a_probable_cause() {
         let checked = [row(1, Suspicion::InvalidModel, "=*1 div*2")];
-        let lead = Lead { number: "001", suspect: &checked[0], operators: ["div"].into() };
+        let lead = Lead { number: "001", suspect: &checked[0], operators: ["div".into()].into() };
         let unchecked = vec![
             row(2, Suspicion::InvalidModel, "div*5"),
             row(3, Suspicion::InvalidModel, "div*1 mod*1"),

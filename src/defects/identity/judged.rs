@@ -6,7 +6,8 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-use super::Identity;
+use crate::defects::cause::Identity;
+use crate::defects::results::name_of;
 use msf_solvers::solver::profile::{Profiles, SolverSpec, Source};
 use msf_support::storage::{names, read_json};
 
@@ -40,7 +41,7 @@ impl Recorded {
 }
 
 /// `None` if the label is a user's own build or profile, which can change under its name.
-fn name_release(label: &str) -> Option<String> {
+pub(crate) fn name_release(label: &str) -> Option<String> {
     static BUILT_IN: LazyLock<Profiles> = LazyLock::new(Profiles::built_in);
 
     let spec = SolverSpec::parse(label).ok().filter(|it| !it.is_path())?;
@@ -54,6 +55,18 @@ pub(crate) fn read_build(run: &Path) -> Option<String> {
     Recorded::read_target(run)?.name_build()
 }
 
+/// What a decision has excused was judged in the build of that decision, and not in the run's.
+fn read_excuses(run: &Path) -> BTreeMap<String, Option<String>> {
+    #[derive(Deserialize)]
+    struct Summary {
+        excused_in: BTreeMap<String, Option<String>>,
+    }
+    read_json::<Summary>(&run.join(names::SUMMARY))
+        .ok()
+        .flatten()
+        .map_or_default(|it| it.excused_in)
+}
+
 impl Identity {
     /// Adds the build of the defect or finding in `folder`, which is about these solvers.
     pub(super) fn judged_in(self, folder: &Path, solvers: &[String]) -> Self {
@@ -65,7 +78,10 @@ impl Identity {
 
         match run.and_then(Recorded::read_target) {
             Some(target) if self.is_slow() || solvers.iter().any(|it| target.has_label(it)) => {
-                Identity { build: target.name_build(), ..self }
+                let name = if self.is_slow() { "defect" } else { "finding" };
+                let name = format!("{name} {}", name_of(&folder));
+                let excused_in = run.and_then(|it| read_excuses(it).remove(&name));
+                Identity { build: excused_in.unwrap_or_else(|| target.name_build()), ..self }
             }
             target => Identity { build: release, is_of_reference: target.is_some(), ..self },
         }

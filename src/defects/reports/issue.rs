@@ -221,10 +221,11 @@ pub(crate) mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::defects::cause::Onset;
     use crate::defects::growth::Law;
     use crate::defects::matrix::{Measure, Row, Verdict};
+    use crate::defects::reports::CauseReport;
     use crate::defects::reports::growth::GrowthReport;
-    use crate::defects::reports::{CauseReport, Onset};
 
     pub(crate) fn confirmed(target: &str) -> Confirmed {
         let run = |step: serde_json::Value, solver: &str, result: &str, seconds: f64| {

@@ -14,8 +14,9 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::DefectReport;
 use super::related::relate;
-use super::{DefectReport, Robustness};
+use crate::defects::cause::Robustness;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;

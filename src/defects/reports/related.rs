@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::{CauseReport, DefectReport, Diagnosis, Novelty};
-use crate::defects::oracle::procedures::replaces_whole_solver;
+use super::{CauseReport, DefectReport, Novelty};
+use crate::defects::cause::{Clue, Clues, Match, compare};
 use msf_support::markdown::code;
 
 /// The fields are the keys of `cause.related` in `report.json`.
@@ -49,31 +49,29 @@ fn find_related(defect: &DefectReport, higher: &[DefectReport]) -> Option<Relate
     })
 }
 
-/// `None` if two causes share nothing, or begin apart.
+/// `None` unless one fix may cure both.
 fn describe_likeness(one: &CauseReport, other: &CauseReport) -> Option<String> {
-    let culprits = one.culprit.as_ref().zip(other.culprit.as_ref());
-    if culprits.is_some_and(|(ours, theirs)| ours.is_same_cause(theirs) == Some(false)) {
-        return None;
-    }
-
+    let (ours, theirs) = (list_clues(one), list_clues(other));
     let describe_cure = |cure: &str| format!("the target answers both with {}", code(cure));
-    if let Some((ours, theirs)) = one.diagnosis.as_ref().zip(other.diagnosis.as_ref()) {
-        if let Some(cure) = ours.find_shared_cure(theirs) {
-            return Some(describe_cure(&cure.argument));
-        }
-        if ours.first_bad != theirs.first_bad {
-            return None;
-        }
-        // The component of a script that only lacks a rewrite says nothing.
-        if ours.begins_as(theirs) && !one.sufficient && !other.sufficient {
-            return describe_component(ours);
-        }
-    }
 
-    let mut shared = one.cures.iter().filter(|it| other.cures.contains(it));
-    shared.find(|it| !replaces_whole_solver(it)).map(|it| describe_cure(it))
+    let ruling = compare(&theirs, &ours);
+    match ruling.by.filter(|_| ruling.strength >= Match::Related)? {
+        Clue::Cure => ours.cure.map(describe_cure),
+        Clue::Workaround => ours.find_shared_workaround(&theirs).map(|it| describe_cure(it)),
+        Clue::Component => {
+            let diagnosis = ours.diagnosis?;
+            Some(format!("both fail in {} ({})", diagnosis.component.as_ref()?, diagnosis.range()))
+        }
+        _ => None,
+    }
 }
 
-fn describe_component(diagnosis: &Diagnosis) -> Option<String> {
-    Some(format!("both fail in {} ({})", diagnosis.component.as_ref()?, diagnosis.range()))
+/// The clues that point at a fix. The store has weighed the others.
+fn list_clues(cause: &CauseReport) -> Clues<'_> {
+    Clues {
+        commit: cause.culprit.as_ref(),
+        is_explained: cause.sufficient,
+        workarounds: &cause.cures,
+        ..Clues::of_diagnosis(cause.diagnosis.as_ref())
+    }
 }

@@ -19,8 +19,9 @@ use std::time::Duration;
 
 use super::event::{Dismissal, Fact, Setting};
 use super::examine::Work;
-use super::operators::Operators;
-use super::signature::{MissingRewrites, Pairing, Signature};
+use super::signature::{Pairing, Signature};
+use crate::defects::cause::MissingRewrites;
+use crate::defects::cause::operators::Operators;
 use crate::defects::explain::{Change, Sampled};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;

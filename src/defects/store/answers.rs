@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
+use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
 use super::event::{Event, Stored};
@@ -72,20 +73,47 @@ impl Suspect {
         if let Source::Search(row) = &self.source { Some(row) } else { None }
     }
 
-    pub(crate) fn script(&self) -> Script {
-        match &self.grown {
-            Some(grown) => grown.script(),
-            None => Stored::read(&self.text, self.dialect).unwrap_or_default().0,
-        }
+    pub(crate) fn script(&self) -> anyhow::Result<Script> {
+        let script = match &self.grown {
+            Some(grown) => {
+                grown.template.script(grown.size).context("its template gives no script")
+            }
+            None => Stored::read(&self.text, self.dialect).map(|it| it.0).map_err(Into::into),
+        };
+        script.with_context(|| format!("the store's copy of {} cannot be read", self.name))
     }
 
     /// `None` if it has no query.
-    pub(super) fn case(&self) -> Option<Case> {
-        let mut case = Case::unchanged(self.name.clone(), &self.script())?;
-        case.seeks_all_kinds = self.source == Source::Comparison;
-        case.grown.clone_from(&self.grown);
-        Some(case)
+    pub(super) fn case(&self) -> anyhow::Result<Option<Case>> {
+        Ok(Case::unchanged(self.name.clone(), &self.script()?).map(|mut case| {
+            case.seeks_all_kinds = self.source == Source::Comparison;
+            case.grown.clone_from(&self.grown);
+            case
+        }))
     }
+}
+
+/// Whose words a search's script has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Owner {
+    Generator,
+    /// It may stem from a seed.
+    User,
+    /// It is a user's seed, so its fault is always kept.
+    Seed,
+}
+
+impl Owner {
+    pub(crate) fn of(is_generated: bool) -> Self {
+        if is_generated { Owner::Generator } else { Owner::User }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+struct Classes {
+    names: BTreeSet<String>,
+    /// Of the suspects that have them.
+    count: usize,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -93,7 +121,7 @@ pub(crate) struct Answers {
     pub(super) suspects: Vec<Suspect>,
     positions: BTreeMap<String, usize>,
     /// The structural classes of a search's suspects, by their suspicion and whether they are templates.
-    classes: BTreeMap<(Suspicion, bool), BTreeSet<String>>,
+    classes: BTreeMap<(Suspicion, bool), Classes>,
     pub(super) tally: Tally,
     /// A running step shares them.
     pub(super) findings: Arc<Findings>,
@@ -114,7 +142,9 @@ impl Answers {
             AnswerFact::Suspected(suspect) => {
                 if let Some(row) = suspect.row() {
                     let classes = self.classes.entry((row.suspicion, suspect.grown.is_some()));
-                    classes.or_default().insert(row.class.clone());
+                    let classes = classes.or_default();
+                    classes.names.insert(row.class.clone());
+                    classes.count += 1;
                 }
                 self.positions.insert(suspect.name.clone(), self.suspects.len());
                 self.suspects.push(*suspect);
@@ -137,10 +167,13 @@ impl Answers {
         }
     }
 
+    fn order_unchecked(&self) -> &Unchecked {
+        self.queue.get_or_init(|| Unchecked::among(self.list_rows(), &self.tally, &self.findings))
+    }
+
     /// The position of the suspect or finding that is next for this step.
     pub(super) fn next_for(&self, hearing: Hearing) -> Option<usize> {
-        let queue =
-            || self.queue.get_or_init(|| Unchecked::among(self.list_rows(), &self.sum_up()));
+        let queue = || self.order_unchecked();
         let is_open = |it: &Suspect| it.row().is_none() && !self.tally.asked.contains_key(&it.name);
 
         let row = match hearing {
@@ -177,6 +210,11 @@ impl Store {
 
     pub(crate) fn sum_up_answers(&self) -> Outcome {
         self.answers.sum_up()
+    }
+
+    /// The suspects of a search that no step has heard.
+    pub(crate) fn unchecked(&self) -> &Unchecked {
+        self.answers.order_unchecked()
     }
 
     /// The suspects that have shown a finding.
@@ -220,20 +258,21 @@ impl Store {
         }
     }
 
-    /// Adds a search's script with this number and generation, if it is the first of its class.
-    pub(crate) fn add_incident(
-        &mut self,
-        incident: Incident,
-        bred_as: (u32, u32),
-        is_generated: bool,
-    ) {
+    /// Adds a search's script with this number and generation, unless it has enough like it.
+    pub(crate) fn add_incident(&mut self, incident: Incident, bred_as: (u32, u32), owner: Owner) {
         let Incident { subject, suspicion, results: [target_result, reference_result] } = incident;
         let (class, most) = match &subject {
             Subject::Script(script) => (class_of(script), MOST_OF_SEARCH),
             Subject::Grown(grown) => (class_of(&grown.template.example()), MOST_FOR_TEMPLATES),
         };
-        let known = self.answers.classes.get(&(suspicion, matches!(subject, Subject::Grown(_))));
-        if known.is_some_and(|it| it.len() >= most || it.contains(&class)) {
+        let is_template = matches!(subject, Subject::Grown(_));
+        let kept = self.answers.classes.get(&(suspicion, is_template));
+
+        // Another literal may show another fault. But nothing speaks against an unseen model, and
+        // the offspring of a template mostly repeat it.
+        let is_fault = suspicion != Suspicion::UnseenModel && !is_template;
+        let is_enough = |it: &Classes| it.count >= most || (!is_fault && it.names.contains(&class));
+        if kept.is_some_and(is_enough) && !(is_fault && owner == Owner::Seed) {
             return;
         }
 
@@ -241,24 +280,17 @@ impl Store {
         let mut row =
             SuspectRow { id, generation, suspicion, target_result, reference_result, class };
         // A step on a script may meet another one, which gets a number that no search reaches.
-        if self.answers.positions.contains_key(&row.name()) {
+        if let Some(&position) = self.answers.positions.get(&row.name()) {
+            // A run that is resumed meets its last suspects again.
+            if self.answers.suspects[position]
+                .row()
+                .is_some_and(|it| (it.suspicion, &it.class) == (row.suspicion, &row.class))
+            {
+                return;
+            }
             row.id = u32::MAX - self.answers.suspects.len() as u32;
         }
-        self.add_subject(row.name(), Source::Search(row), subject, is_generated);
-    }
-
-    /// Adds a user's seed. Another literal may show another fault, so its class does not count.
-    pub(crate) fn add_incident_of_seed(
-        &mut self,
-        incident: Incident,
-        (id, generation): (u32, u32),
-    ) {
-        let Incident { subject, suspicion, results: [target_result, reference_result] } = incident;
-        let Subject::Script(script) = &subject else { return };
-
-        let class = class_of(script);
-        let row = SuspectRow { id, generation, suspicion, target_result, reference_result, class };
-        self.add_subject(row.name(), Source::Search(row), subject, false);
+        self.add_subject(row.name(), Source::Search(row), subject, owner == Owner::Generator);
     }
 
     /// Adds what a step on a slow script has met.
@@ -269,7 +301,9 @@ impl Store {
 
         match &found.bred_as {
             _ if found.is_known() => {}
-            Some((id, _)) => self.add_incident(incident, (*id, generation), found.is_generated),
+            Some((id, _)) => {
+                self.add_incident(incident, (*id, generation), Owner::of(found.is_generated))
+            }
             None => {
                 let name = name_incident(&found.name, incident.suspicion);
                 let source = Source::Step(incident.suspicion);
@@ -300,22 +334,34 @@ mod tests {
     use crate::defects::store::tests::empty;
 
     #[test]
-    fn a_class_has_one_suspect_of_each_suspicion_and_a_saved_store_knows_it() {
+    fn a_class_has_one_unseen_model_but_all_its_faults_and_a_saved_store_knows_it() {
         let folder = tempfile::tempdir().expect("a folder");
         let add = |store: &mut Store, id, suspicion, text| {
             let subject = Subject::Script(Script::read(text));
             let incident = Incident { subject, suspicion, results: Default::default() };
-            store.add_incident(incident, (id, 0), true);
+            store.add_incident(incident, (id, 0), Owner::Generator);
         };
 
         let mut store = empty(folder.path());
-        add(&mut store, 1, Suspicion::Contradiction, "(assert (< 1 2))(check-sat)");
+        add(&mut store, 1, Suspicion::UnseenModel, "(assert (< 1 2))(check-sat)");
         store.save().expect("a file");
 
         let mut store = Store::read(folder.path()).expect("a file").expect("a store");
-        add(&mut store, 2, Suspicion::Contradiction, "(assert (< 3 4))(check-sat)");
+        add(&mut store, 2, Suspicion::UnseenModel, "(assert (< 3 4))(check-sat)");
         add(&mut store, 3, Suspicion::Crash, "(assert (< 3 4))(check-sat)");
-        assert_eq!(Vec::from_iter(store.answers.list_rows().iter().map(|it| it.id)), [1, 3]);
+        add(&mut store, 4, Suspicion::Crash, "(assert (< 5 6))(check-sat)");
+        add(&mut store, 4, Suspicion::Crash, "(assert (< 5 6))(check-sat)");
+        assert_eq!(Vec::from_iter(store.answers.list_rows().iter().map(|it| it.id)), [1, 3, 4]);
         assert_eq!(store.answers.next_for(Hearing::Urgent), Some(1), "a crash comes first");
+    }
+
+    #[test]
+    fn an_unreadable_suspect_is_an_error_and_no_empty_script() {
+        let script = Script::read("(check-sat)");
+        let suspect = Suspect::new("a".into(), Source::Comparison, &script, Dialect::SmtLib26);
+        let damaged = Suspect { text: "(assert (".into(), ..suspect.expect("a suspect") };
+
+        let error = damaged.script().expect_err("no script").to_string();
+        assert_eq!(error, "the store's copy of a cannot be read");
     }
 }

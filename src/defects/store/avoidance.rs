@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use super::clues::{Feature, Outline};
 use super::entry::Entry;
 use super::masking::without_cause;
+use super::place::{Feature, Outline};
 use super::signature::Signature;
 use super::state::Store;
 use crate::defects::known::{Numbers, Pattern, neutralised};

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
-use super::clues::Clues;
 use super::entry::Entry;
 use super::event::{Event, Fact, Found, Origin, Stored};
+use super::place::Place;
 use super::state::Store;
 use super::views::SCRIPT;
 use crate::defects::reports::candidate::SearchResult;
@@ -30,8 +30,8 @@ pub(crate) struct Candidate {
     /// Whether the search has no seeds.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_generated: bool,
-    #[serde(rename = "place", default, skip_serializing_if = "Option::is_none")]
-    pub(crate) clues: Option<Clues>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) place: Option<Place>,
 }
 
 /// A numbered folder of a run.
@@ -90,14 +90,14 @@ impl Store {
     /// Evaluations end in any order, so the candidates that arrive between two steps are sorted by
     /// script. The order of the entries breaks ties, and must not depend on the number of jobs.
     pub(super) fn insert_candidate(&mut self, number: u32, candidate: Candidate) {
-        let Candidate { bred_as, script, text, search, origin, is_generated, clues } = candidate;
+        let Candidate { bred_as, script, text, search, origin, is_generated, place } = candidate;
         self.bred.insert(bred_as.clone());
         let mut found = Found {
             text,
             script,
             origin,
             is_generated,
-            clues,
+            place,
             bred_as: Some(bred_as),
             ..Found::default()
         };

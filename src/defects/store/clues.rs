@@ -1,183 +1,73 @@
-//! Where a search's own run of a candidate was stuck, and what the script has. Both are known
-//! without a further solver run, and say how alike two candidates are.
+//! The clues to the cause of an examined candidate.
 
-use std::hash::BuildHasher;
+use std::borrow::Cow;
 
-use rustc_hash::FxBuildHasher;
-use serde::{Deserialize, Serialize};
-
-use super::operators::{BASIC, applications, is_specific};
-use super::signature::Signature;
-use crate::defects::explain::stacks::Jaccard;
-use crate::defects::explain::{Component, Frames};
-use crate::defects::oracle::needs::Need;
+use super::entry::Entry;
+use super::signature::{Pairing, Signature};
+use crate::defects::cause::{Clues, GROWING, Kind, Match, SLOW, compare};
+use crate::defects::explain::stacks::Shares;
 use crate::defects::oracle::theory::Theory;
-use msf_smt::smtlib::script::Script;
-use msf_solvers::solver::answer::Answer;
-use msf_support::markdown::code;
 
-/// A run with fewer samples has reached its limit of work at once, and they show only its end.
-const LEAST_SAMPLES: u64 = 8;
-/// The few samples of a short run do not measure a lower share, in per cent.
-const LEAST_SHARE: u8 = 10;
-/// The weights of a script's features. A connective counts only for what a cause needs.
-const SPECIFIC_WEIGHT: u8 = 3;
-const BASIC_WEIGHT: u8 = 1;
+static NO_STACKS: Shares = Shares::new();
 
-/// What the run that found a candidate shows of it.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
-pub(crate) struct Clues {
-    pub(super) gives_up: bool,
-    /// `None` without symbols, or without a telling reason for `unknown`.
-    pub(super) component: Option<Component>,
-    /// The looping function, or the reason for `unknown`.
-    pub(super) detail: Option<String>,
-    /// The share of each hot function.
-    pub(super) stacks: Profile,
-    /// The rare blocks that the run has reached. Those of changed functions count several times.
-    pub(super) rare_blocks: u64,
-}
+impl Signature {
+    pub(super) fn list_clues(&self) -> Clues<'_> {
+        let growing = self.growing.as_deref();
+        let are_releases = self.pairing == Pairing::Releases;
+        // A missing rewrite shows in scripts of all kinds.
+        let has_manner = self.theory != Theory::Unrecorded && self.rewrites.is_empty();
+        let commands = self.needs.iter().filter(|it| !self.theory_implies(it));
 
-impl Clues {
-    /// The clues of a run that has ended with this answer.
-    pub(crate) fn of(answer: &Answer, frames: Option<&Frames>, rare_blocks: u64) -> Self {
-        let unsampled = Clues { rare_blocks, ..Clues::default() };
-
-        match (answer, frames) {
-            (Answer::Unknown(reason), _) => Clues {
-                gives_up: true,
-                component: Component::giving_up(reason),
-                detail: Some(reason.clone()).filter(|it| !it.is_empty()),
-                ..unsampled
-            },
-            (_, Some(Frames::Named(stacks))) if stacks.samples() >= LEAST_SAMPLES => Clues {
-                component: Component::stuck_in(stacks),
-                detail: stacks.looping_function().map(str::to_owned),
-                stacks: Profile::of_shares(stacks.shares()),
-                ..unsampled
-            },
-            (_, Some(Frames::Stripped(stacks))) if stacks.samples() >= LEAST_SAMPLES => {
-                Clues { stacks: Profile::of_shares(stacks.shares()), ..unsampled }
-            }
-            _ => unsampled,
+        let operators = match self.rewrites.is_empty() {
+            true if are_releases && self.is_rough => None,
+            true => Some(Cow::Borrowed(&self.operators)),
+            false => (!are_releases).then(|| Cow::Owned(self.name_operators())),
+        };
+        Clues {
+            change: self.only_change().map(|it| (it.function.as_str(), Some(it.hash))),
+            changes: Some(&self.changes),
+            kind: Some(Kind(if growing.is_some() { GROWING } else { SLOW }, &[])),
+            chain: growing.and_then(|it| it.chain.as_ref()?.name_counted()),
+            hot: growing.map(|it| &it.function),
+            rewrites: Some(&self.rewrites),
+            is_explained: self.rewrites.sufficient,
+            onset: self.onset.as_ref(),
+            is_hard: (self.pairing == Pairing::Solvers).then_some(self.known_limit),
+            manner: has_manner.then_some((self.theory, self.symptom)),
+            commands: has_manner.then(|| commands.map(ToString::to_string).collect()),
+            operators,
+            stacks: (!are_releases).then_some(&NO_STACKS),
+            ..Clues::of_diagnosis(self.diagnosis.as_ref())
         }
     }
 
-    /// A sentence of Markdown; `None` if the run has shown nothing.
-    pub(super) fn describe(&self) -> Option<String> {
-        let detail = code(self.detail.as_ref()?);
-        Some(match &self.component {
-            _ if self.gives_up => format!("The target gave up, with the reason {detail}."),
-            Some(Component::Other(_)) | None => format!("The target was stuck in {detail}."),
-            Some(component) => format!("The target was stuck in {component}, in {detail}."),
+    /// Whether two diagnoses show one change in the solver.
+    pub(super) fn has_change_of(&self, other: &Signature) -> bool {
+        let [ours, theirs] = [self, other].map(|it| Clues::of_diagnosis(it.diagnosis.as_ref()));
+        compare(&ours, &theirs).strength >= Match::Probable
+    }
+}
+
+impl Entry {
+    pub(super) fn list_clues(&self) -> Clues<'_> {
+        let of_signature = self.signature().map_or_default(Signature::list_clues);
+        let sampled = self.reduced.as_ref().map_or(&NO_STACKS, |it| &it.stacks);
+
+        Clues {
+            commit: self.culprit.as_ref(),
+            shape: Some(self.shape),
+            // A diagnosis tests no operators.
+            operators: of_signature.operators.clone().filter(|_| self.is_narrowed()),
+            stacks: of_signature.stacks.and(Some(sampled)),
+            ..of_signature
+        }
+    }
+
+    /// Whether the reduction of one of the two may attribute the other.
+    pub(super) fn may_share_cause(&self, other: &Entry) -> bool {
+        let signatures = self.signature().zip(other.signature());
+        signatures.is_some_and(|(ours, theirs)| {
+            compare(&ours.list_clues(), &theirs.list_clues()).strength >= Match::Related
         })
     }
-}
-
-/// An operator or command in the scripts of one theory.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Feature(Theory, u32);
-
-/// The operators and commands of a script.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Outline {
-    pub(super) theory: Theory,
-    pub(super) features: Profile,
-    /// Whether it has only the operators that nearly every script of its theory has.
-    is_plain: bool,
-}
-
-impl Outline {
-    pub(super) fn of(script: &Script) -> Self {
-        let mut operators: Vec<&str> = applications(script).map(|(_, name)| name).collect();
-        operators.sort_unstable();
-        operators.dedup();
-
-        let weigh = |name: &str| match name {
-            _ if is_specific(name) => SPECIFIC_WEIGHT,
-            _ if BASIC.contains(&name) => BASIC_WEIGHT,
-            _ => 0,
-        };
-        let of_operators = operators.iter().map(|name| (hash(name), weigh(name)));
-        let of_needs = Need::all_of(script).into_iter().map(|it| (hash_need(&it), SPECIFIC_WEIGHT));
-
-        Outline {
-            theory: Theory::of(script),
-            features: Profile::of(of_operators.chain(of_needs)),
-            is_plain: !operators.iter().any(|name| is_specific(name)),
-        }
-    }
-
-    /// Those that not every script of its theory has.
-    pub(super) fn specific_features(&self) -> impl Iterator<Item = Feature> {
-        let specific = self.features.0.iter().filter(|&&(_, weight)| weight == SPECIFIC_WEIGHT);
-        specific.map(|&(hash, _)| Feature(self.theory, hash))
-    }
-
-    /// Whether the script has all operators and commands that the cause with this key needs.
-    pub(super) fn has_all_of(&self, key: &Signature) -> bool {
-        key.operators.iter().all(|name| self.features.has(hash(name)))
-            && key.needs.iter().all(|need| self.features.has(hash_need(need)))
-    }
-
-    /// Whether that cause would explain the script, if it were slow. A basic operator such as `+`
-    /// explains only a script that has nothing else.
-    pub(super) fn is_explained_by(&self, key: &Signature) -> bool {
-        (key.theory == self.theory || !key.rewrites.is_empty())
-            && (self.is_plain || key.operators.iter().all(|name| is_specific(name)))
-            && self.has_all_of(key)
-    }
-}
-
-/// The hashes of names with a weight each, sorted. A night has too many candidates to keep names.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Profile(Vec<(u32, u8)>);
-
-impl Profile {
-    fn of(weights: impl Iterator<Item = (u32, u8)>) -> Self {
-        let mut weights: Vec<(u32, u8)> = weights.collect();
-        weights.sort_unstable();
-        weights.shrink_to_fit();
-        Profile(weights)
-    }
-
-    fn of_shares(shares: impl IntoIterator<Item = (String, u8)>) -> Self {
-        let measured = shares.into_iter().filter(|&(_, share)| share >= LEAST_SHARE);
-        Profile::of(measured.map(|(name, share)| (hash(&name), share)))
-    }
-
-    pub(super) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
-    fn has(&self, hash: u32) -> bool {
-        self.0.binary_search_by_key(&hash, |&(own, _)| own).is_ok()
-    }
-
-    /// The weighted Jaccard distance, from 0 to 1.
-    pub(super) fn distance_to(&self, other: &Profile) -> f32 {
-        let mut jaccard = Jaccard::default();
-        let mut theirs = other.0.iter().peekable();
-
-        for &(hash, own) in &self.0 {
-            while let Some(&(_, weight)) = theirs.next_if(|it| it.0 < hash) {
-                jaccard.add(0, weight);
-            }
-            jaccard.add(own, theirs.next_if(|it| it.0 == hash).map_or(0, |it| it.1));
-        }
-        for &(_, weight) in theirs {
-            jaccard.add(0, weight);
-        }
-
-        1.0 - jaccard.index() as f32
-    }
-}
-
-fn hash(name: &str) -> u32 {
-    FxBuildHasher.hash_one(name) as u32
-}
-
-fn hash_need(need: &Need) -> u32 {
-    hash(&need.to_string())
 }

@@ -5,12 +5,14 @@ use std::collections::BTreeMap;
 
 use super::anonymous::Anonymised;
 use super::candidates::Folder;
-use super::clues::Outline;
 use super::event::{
-    Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Reduced, Setting, Stored,
+    Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Origin, Reduced, Setting,
+    Stored, Tried,
 };
+use super::place::Outline;
 use super::probable_causes::Ballot;
 use super::signature::Signature;
+use crate::defects::cause::{Culprit, Diagnosis, Robustness};
 use crate::defects::explain::Location;
 use crate::defects::growth::Growing;
 use crate::defects::known::{self, Pattern};
@@ -18,8 +20,8 @@ use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::performance::{Confirmed, RunRow};
 use crate::defects::oracle::support::Support;
 use crate::defects::reduce::size::Size;
+use crate::defects::reports::Doubt;
 use crate::defects::reports::candidate::SearchResult;
-use crate::defects::reports::{Culprit, Diagnosis, Doubt, Robustness};
 use crate::defects::shape::shape;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
@@ -48,8 +50,8 @@ pub(crate) struct Entry {
     pub(crate) location: Option<Box<Location>>,
     pub(crate) explained: Option<Box<Explained>>,
     pub(crate) culprit: Option<Culprit>,
-    /// Whether each earlier build that was tried does as badly on it.
-    pub(super) fails_in: BTreeMap<String, bool>,
+    /// What each earlier build that was tried does on it.
+    pub(super) tried: BTreeMap<String, Tried>,
     /// Of the script as it was found.
     pub(super) outline: Outline,
     pub(super) ballot: Ballot,
@@ -182,7 +184,16 @@ impl Entry {
 
     /// Whether the build in which a script from `--known` was judged passes this one.
     pub(super) fn is_newer_than(&self, known: &Entry) -> bool {
-        known.found.judged_in.as_ref().is_some_and(|it| self.fails_in.get(it) == Some(&false))
+        known.found.judged_in.as_ref().is_some_and(|it| self.tried.get(it) == Some(&Tried::Passes))
+    }
+
+    /// Whether that build fails on this one, or has yet to be tried.
+    pub(super) fn may_be_as_old_as(&self, known: &Entry) -> bool {
+        match &known.found.judged_in {
+            Some(build) => self.tried.get(build).is_none_or(|&it| it == Tried::Fails),
+            // This run has examined the other known scripts on its own target.
+            None => known.found.origin != Origin::KnownDefect || self.found.is_known(),
+        }
     }
 
     /// Whether it is narrowed, or even reduced.
@@ -272,7 +283,7 @@ impl Entry {
             Fact::Searched(search) => self.search = Some(search),
             Fact::Folder(folder) => self.folder = folder,
             Fact::Bisected(culprit) => self.culprit = Some(culprit),
-            Fact::TriedOn { build, fails } => drop(self.fails_in.insert(build, fails)),
+            Fact::TriedOn { build, result } => drop(self.tried.insert(build, result)),
             Fact::Numbered(number) => self.number = Some(number),
             Fact::Located(location) => self.location = Some(location),
             Fact::Explained(explained) => self.explained = Some(explained),

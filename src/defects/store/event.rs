@@ -9,8 +9,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use super::anonymous::Anonymised;
 use super::answers::AnswerFact;
 use super::candidates::{Candidate, Folder};
-use super::clues::Clues;
+use super::place::Place;
 use super::signature::Signature;
+use crate::defects::cause::{Culprit, Diagnosis, Onset};
 use crate::defects::explain::stacks::Shares;
 use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Location, WhereTime};
@@ -23,7 +24,7 @@ use crate::defects::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRo
 use crate::defects::oracle::support::Support;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
-use crate::defects::reports::{Conditions, Culprit, Diagnosis, Doubt, Evidence, Onset};
+use crate::defects::reports::{Conditions, Doubt, Evidence};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseError, ParseOptions, parse, parse_keeping, parse_lenient};
 use msf_smt::smtlib::printer::PrintError;
@@ -154,8 +155,8 @@ pub(crate) struct Found {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) limit: Option<Duration>,
     /// `None` unless a search found it. A run of 0.5.0 or earlier has none.
-    #[serde(rename = "place", default, skip_serializing_if = "Option::is_none")]
-    pub(crate) clues: Option<Clues>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) place: Option<Place>,
     /// The files of the unexamined candidates that probably share its result. A merge of runs keeps
     /// only these names of most of them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -175,6 +176,8 @@ pub(crate) enum Origin {
     /// A user's file, or a search.
     #[default]
     Input,
+    /// A user's seed of a search.
+    Seed,
     /// A search has put a lost rewrite into a costly context.
     Probe,
     /// A search has grown a template to this size.
@@ -190,7 +193,7 @@ pub(crate) enum Origin {
 impl Found {
     /// Whether it comes from `--known`. Its cause is then not reported.
     pub(crate) fn is_known(&self) -> bool {
-        !matches!(self.origin, Origin::Input | Origin::Probe | Origin::Template)
+        !matches!(self.origin, Origin::Input | Origin::Seed | Origin::Probe | Origin::Template)
     }
 
     /// Whether it is one of the scripts that the list counts: neither known nor a part.
@@ -205,7 +208,7 @@ impl Found {
 
     /// A part of the candidate with the id `whole`.
     pub(super) fn part(&self, whole: usize, script: Stored) -> Found {
-        Found { script, part_of: Some(whole), clues: None, stands_for: Vec::new(), ..self.clone() }
+        Found { script, part_of: Some(whole), place: None, stands_for: Vec::new(), ..self.clone() }
     }
 
     pub(crate) fn pattern_name(&self) -> String {
@@ -236,15 +239,25 @@ pub(crate) enum Fact {
     Located(Box<Location>),
     Explained(Box<Explained>),
     Bisected(Culprit),
-    /// Whether the earlier build of this name does as badly on it.
+    /// What the earlier build of this name does on it.
     TriedOn {
         build: String,
-        fails: bool,
+        result: Tried,
     },
     /// What the search measured of an imported candidate.
     Searched(Box<SearchResult>),
     /// The folder of a run that shows it from now on.
     Folder(Option<Folder>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Tried {
+    /// It does as badly as the target, or is the target.
+    Fails,
+    Passes,
+    /// The cache lacks it.
+    Missing,
 }
 
 /// Why a candidate is in no defect.

@@ -6,11 +6,13 @@ use std::time::Duration;
 use super::analysis::Finding;
 use super::anonymous::{Anonymised, Anonymous};
 use super::entry::Entry;
-use super::event::{Fact, Setting};
+use super::event::{Fact, Setting, Tried};
 use super::judging::Judging;
 use super::probes::Rewrite;
 use super::steps::Step;
+use crate::defects::builds::{Builds, Harm};
 use crate::defects::explain::Frames;
+use crate::defects::growth::Growing;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
 use crate::defects::oracle::prover::Prover;
@@ -77,12 +79,12 @@ pub(crate) struct Runs<'a> {
 #[derive(Default)]
 pub(crate) struct Panel<'a> {
     /// The target, the references and the helpers.
-    pub(super) provers: Vec<&'a dyn Prover>,
+    pub(crate) provers: Vec<&'a dyn Prover>,
     /// The names of those that only verify answers.
-    pub(super) helpers: Vec<&'a str>,
+    pub(crate) helpers: Vec<&'a str>,
     /// Earlier releases of the target, the oldest first.
-    pub(super) releases: Vec<&'a dyn Prover>,
-    pub(super) limit: Duration,
+    pub(crate) releases: Vec<&'a dyn Prover>,
+    pub(crate) limit: Duration,
 }
 
 /// Runs solvers for the steps: a [`Session`](super::Session), or a test's script of their results.
@@ -169,15 +171,9 @@ pub(crate) trait Examine: Sync + std::fmt::Debug {
         Ok(false)
     }
 
-    /// Whether the earlier build of this name does as badly on a candidate. Where it cannot be run,
-    /// the rules decide alone.
-    fn fails_in(
-        &self,
-        _build: &str,
-        _entry: &Entry,
-        _work: &Work<'_>,
-    ) -> Result<bool, OracleError> {
-        Ok(true)
+    /// The target and its earlier builds, and the limit at which the target is slow on a candidate.
+    fn find_builds(&self, _entry: &Entry, _work: &Work<'_>) -> Option<(&Builds, Duration)> {
+        None
     }
 
     /// Does a step on a candidate that is slow by its size, and notes its facts.
@@ -284,13 +280,27 @@ impl<'a> Work<'a> {
             }
             Step::TryEarlierBuild => {
                 for build in std::mem::take(&mut self.builds) {
-                    let fails = examiner.fails_in(&build, entry, self)?;
-                    self.facts.push(Fact::TriedOn { build, fails });
+                    let result = self.try_build(&build, entry, examiner)?;
+                    self.facts.push(Fact::TriedOn { build, result });
                 }
                 Ok(())
             }
             _ => self.do_step(step, entry, examiner),
         }
+    }
+
+    fn try_build(&self, name: &str, entry: &Entry, examiner: &dyn Examine) -> Result<Tried, Error> {
+        let Some((builds, limit)) = examiner.find_builds(entry, self) else {
+            return Ok(Tried::Missing);
+        };
+        let Some(earlier) = builds.find_earlier(name) else {
+            return Ok(if builds.name_own() == Some(name) { Tried::Fails } else { Tried::Missing });
+        };
+
+        // A reduction can slip from a new cause to a known one, so the script as it was found counts.
+        let script = entry.growing().map_or_else(|| entry.found.script.0.clone(), Growing::script);
+        let fails = builds.fails_too(&*earlier, &script, Harm::Slow, limit, self.interrupt)?;
+        Ok(if fails { Tried::Fails } else { Tried::Passes })
     }
 
     /// Notes whether a confirmed defect shows without the user's words, unless that is known.

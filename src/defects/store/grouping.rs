@@ -1,12 +1,13 @@
-//! Sorts the candidates into causes by the [rules](super::rules). The result is a function of the
+//! Sorts the candidates into causes by their [clues](super::clues). The result is a function of the
 //! stored facts, so a new reduced script can correct it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::entry::{Entry, Rank};
 use super::link::Link;
-use super::rules::Pair;
+use super::membership::Pair;
 use super::signature::Signature;
+use crate::defects::cause::Clue;
 use msf_support::order::Order;
 
 /// The scripts that a defect's report shows.
@@ -20,8 +21,7 @@ const MOST_COMPARED: usize = 24;
 /// One cause and its candidates.
 #[derive(Clone, Debug)]
 pub(crate) struct Cause {
-    /// The signature that candidates are compared with. It comes from the most exact reduced
-    /// script.
+    /// The signature of its most exact reduced script.
     pub(crate) key: Option<Signature>,
     /// The reduced candidates, the most exact first.
     pub(super) reduced: Vec<(usize, Link)>,
@@ -67,7 +67,7 @@ impl Cause {
         let member = &entries[id];
         let builds = self.compared.iter().filter_map(|&it| entries[it].found.judged_in.as_ref());
         let untried =
-            builds.filter(|it| !member.found.is_known() && !member.fails_in.contains_key(*it));
+            builds.filter(|it| !member.found.is_known() && !member.tried.contains_key(*it));
         untried.cloned().collect()
     }
 
@@ -124,8 +124,8 @@ impl Cause {
     fn add_reduced(&mut self, id: usize, link: Link, entries: &[Entry]) {
         let entry = &entries[id];
         // Two scripts with the same stacks need only the operators that they share.
-        if let (Link::Stacks(_), Some(key), Some(signature)) =
-            (link, &mut self.key, entry.signature())
+        if link.is_by(Clue::SharedCode)
+            && let (Some(key), Some(signature)) = (&mut self.key, entry.signature())
             && !key.operators.is_disjoint(&signature.operators)
         {
             key.operators.retain(|operator| signature.operators.contains(operator));
@@ -254,7 +254,7 @@ impl Grouping {
 
         let strength = |(index, link): (usize, Link)| {
             let cause = &self.causes[index];
-            (link, cause.known.is_some(), cause.key.iter().any(Signature::has_function))
+            (link.strength(), cause.known.is_some(), cause.key.iter().any(Signature::has_function))
         };
         let strongest =
             links.reduce(|best, next| if strength(next) > strength(best) { next } else { best });
@@ -268,7 +268,7 @@ impl Grouping {
             self.causes.iter().position(|cause| {
                 cause.key.as_ref().and_then(Signature::only_change) == Some(change)
                     && !entries[cause.best].is_refuted()
-                    && !cause.known.is_some_and(|it| candidate.is_newer_than(&entries[it]))
+                    && cause.known.is_none_or(|it| candidate.may_be_as_old_as(&entries[it]))
             })
         };
         candidate

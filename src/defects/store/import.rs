@@ -89,7 +89,7 @@ fn adopt_from(
 
         // A user's script is not dismissed as luck. A short budget leaves out some of its commands,
         // and one of them may be the slow one.
-        let is_of_search = store.entries[id].found.clues.is_some() && entry.found.clues.is_some();
+        let is_of_search = store.entries[id].found.place.is_some() && entry.found.place.is_some();
         let digest = |entry: &Entry| digest_script(&entry.found.script.0);
         let is_same_script = is_of_search
             || (entry.dismissed.is_some() && digest(&store.entries[id]) == digest(entry));
@@ -148,6 +148,8 @@ pub(crate) struct Standing {
     pub(crate) is_other_build: bool,
     /// What its summary has told the user, such as `defect 001`; `None` stands for all.
     pub(crate) reported: Option<Vec<String>>,
+    /// For each of those that a decision has excused, the build of that decision.
+    pub(crate) excused_in: BTreeMap<String, Option<String>>,
 }
 
 impl Standing {
@@ -193,9 +195,10 @@ fn pass_on(store: &Store, id: usize, source: &Path, standing: &Standing) -> Foun
     let source = source.display();
     let cause = store.grouping.cause_of(id);
 
-    let (origin, name) = match cause.and_then(|it| it.number) {
+    let number = cause.and_then(|it| it.number);
+    let (origin, name) = match number {
         _ if found.is_known() => (found.origin, found.name.clone()),
-        Some(number) => (Origin::KnownDefect, format!("defect {number:03} of {source}")),
+        Some(number) => (Origin::KnownDefect, format!("{} of {source}", name_defect(number))),
         None => (Origin::KnownCandidate, format!("candidate {} of {source}", found.name)),
     };
 
@@ -204,9 +207,16 @@ fn pass_on(store: &Store, id: usize, source: &Path, standing: &Standing) -> Foun
     let (judged_in, is_further_example) = match known {
         _ if found.is_known() => (found.judged_in.clone(), found.is_further_example),
         Some(known) => (known.judged_in.clone(), true),
-        None => (standing.build.clone(), cause.is_some_and(|it| it.best != id)),
+        None => {
+            let excused_in = number.and_then(|it| standing.excused_in.get(&name_defect(it)));
+            (excused_in.unwrap_or(&standing.build).clone(), cause.is_some_and(|it| it.best != id))
+        }
     };
     Found { name, origin, judged_in, is_further_example, ..Found::default() }
+}
+
+fn name_defect(number: u32) -> String {
+    format!("defect {number:03}")
 }
 
 /// The scripts that [`Scope::Confirmed`] leaves out, the reduced ones first.
@@ -218,7 +228,7 @@ pub(crate) fn unconfirmed(store: &Store, standing: &Standing) -> Vec<Script> {
 /// Makes the templates that it leaves out candidates of `store`. As seeds they would not be slow.
 pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store, standing: &Standing) {
     for entry in find_unconfirmed(other, standing) {
-        let Found { bred_as, script, text, origin, is_generated, clues, .. } = entry.found.clone();
+        let Found { bred_as, script, text, origin, is_generated, place, .. } = entry.found.clone();
         let (Some(growing), Some(bred_as), Some(search)) =
             (entry.growing(), bred_as, entry.search.as_deref().cloned())
         else {
@@ -227,7 +237,7 @@ pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store, standing: 
 
         // The target has changed since, so the template is timed again.
         let form = Form::of_template(Growing { series: None, chain: None, ..growing.clone() });
-        let candidate = Candidate { bred_as, script, text, search, origin, is_generated, clues };
+        let candidate = Candidate { bred_as, script, text, search, origin, is_generated, place };
         if let Some(id) = store.add_candidate(candidate) {
             store.note(id, Fact::Narrowed(Box::new(form)));
         }
@@ -298,7 +308,7 @@ fn is_reported(store: &Store, id: usize, standing: &Standing) -> bool {
         Some(cause) if cause.known.is_some() => cause.members().any(|(member, _)| was_told(member)),
         Some(cause) => {
             let best = &store.entries[cause.best];
-            let name = format!("defect {:03}", cause.number.unwrap_or(0));
+            let name = name_defect(cause.number.unwrap_or(0));
             best.is_confirmed() && standing.has_reported(&name) && standing.upholds(best)
         }
         None => was_told(id),

@@ -7,10 +7,11 @@ use parking_lot::Mutex;
 use super::entry::Entry;
 use super::event::{Fact, Judgement, Stored};
 use super::examine::{Depth, Examine, Runs, Work};
+use crate::defects::cause::Robustness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::performance::{Reason, RunRow, Verdict};
 use crate::defects::oracle::support::Support;
-use crate::defects::reports::{Evidence, Robustness};
+use crate::defects::reports::Evidence;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::Script;
 

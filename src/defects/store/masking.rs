@@ -3,7 +3,9 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::operators::{MEMBERSHIP, OPEN_RANGE, Operators, applications, has_all, is_named};
+use crate::defects::cause::operators::{
+    MEMBERSHIP, OPEN_RANGE, Operators, applications, has_all, is_named,
+};
 use msf_smt::operator::declarations::{
     assertion_indices, assertion_point, fresh_variable, taken_names, tidy,
 };

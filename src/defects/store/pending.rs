@@ -9,14 +9,14 @@ use super::event::Origin;
 use super::examine::Examine;
 use super::grouping::Cause;
 use super::link::Link;
-use super::operators::applications;
 use super::plan::Plan;
 use super::probable_causes::Area;
 use super::reuse::ProbableMembers;
-use super::rules::{may_share_cause, share_change};
 use super::signature::Signature;
 use super::state::Store;
 use super::steps::{Occasion, Step, Uncertainty};
+use crate::defects::cause::Clue;
+use crate::defects::cause::operators::applications;
 use crate::defects::reports::Doubt;
 use msf_support::order::Order;
 
@@ -69,10 +69,7 @@ impl Pending<'_> {
     /// and a reduction waits for that of a related script, which may attribute it.
     fn can_begin(&self, step: Step, id: usize) -> bool {
         let cause_of = |id| self.store.grouping.cause_of(id).map(|cause| cause.best);
-        let is_related = |other: usize| {
-            let signatures = self.entry(id).signature().zip(self.entry(other).signature());
-            signatures.is_some_and(|(ours, theirs)| may_share_cause(ours, theirs))
-        };
+        let is_related = |other: usize| self.entry(id).may_share_cause(self.entry(other));
 
         !self.store.running.iter().any(|(&other, &running)| {
             other == id
@@ -257,13 +254,14 @@ impl Pending<'_> {
         let reduced = self.store.grouping.causes.iter().flat_map(Cause::reduced_ids);
         let before_other_cause = |id: usize| {
             let found = self.entry(id).diagnosed.as_deref()?;
-            (!share_change(found, self.entry(id).signature()?)).then_some(found)
+            (!found.has_change_of(self.entry(id).signature()?)).then_some(found)
         };
         let strayed: Vec<&Signature> = reduced.filter_map(before_other_cause).collect();
         let is_promising = move |&id: &usize| {
             let entry = self.entry(id);
-            let is_alike = |it| entry.signature().is_some_and(|own| share_change(it, own));
-            entry.found.clues.is_none()
+            let is_alike =
+                |it: &Signature| entry.signature().is_some_and(|own| it.has_change_of(own));
+            entry.found.place.is_none()
                 || strayed.iter().filter(|it| is_alike(it)).count() < CONFIRM_TRIES
         };
 
@@ -317,7 +315,7 @@ impl Pending<'_> {
             && cause.reduced.len() < MOST_REDUCED
             && !self.entry(cause.best).has_sufficient_rewrite();
         let is_doubtful = |&&(id, link): &&(usize, Link)| match link {
-            Link::Operators(_) => operators(id).any(|it| !seen.contains(it)),
+            _ if link.is_by(Clue::Operators) => operators(id).any(|it| !seen.contains(it)),
             _ => wants_sufficient && self.entry(id).has_sufficient_rewrite(),
         };
         cause.attributed.iter().filter(is_doubtful).map(|&(id, _)| id).collect()

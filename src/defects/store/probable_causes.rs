@@ -17,8 +17,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::entry::Entry;
 use super::event::{Dismissal, Origin};
 use super::grouping::{Cause, Grouping};
-use super::operators::{is_predicate, is_specific};
 use super::signature::Signature;
+use crate::defects::cause::operators::{is_predicate, is_specific};
 use crate::defects::explain::Component;
 use crate::defects::oracle::theory::Theory;
 use msf_support::order::Order;
@@ -117,17 +117,17 @@ impl Entry {
     /// How little the examined candidates say of it, from 0 to about 1.
     pub(super) fn unusualness(&self) -> f32 {
         let nearest = self.ballot.voters.iter().flatten().next();
-        let blocks = self.found.clues.as_ref().map_or(0, |it| it.rare_blocks) as f32;
+        let blocks = self.found.place.as_ref().map_or(0, |it| it.rare_blocks) as f32;
 
         nearest.map_or(1.0, |&(distance, _)| distance)
             + RARITY * blocks / (blocks + HALF_RARE_BLOCKS)
     }
 
     pub(super) fn area(&self) -> Area {
-        let clues = self.found.clues.as_ref();
-        let gives_up = clues.is_some_and(|it| it.gives_up);
+        let place = self.found.place.as_ref();
+        let gives_up = place.is_some_and(|it| it.gives_up);
 
-        match clues.and_then(|it| it.component.clone()) {
+        match place.and_then(|it| it.component.clone()) {
             _ if self.found.origin == Origin::Probe => Area::Probes,
             Some(component) => Area::Component { component, gives_up },
             None => Area::Theory { theory: self.outline.theory, gives_up },
@@ -138,7 +138,7 @@ impl Entry {
     fn distance_to(&self, other: &Entry) -> f32 {
         let of_operators = self.outline.features.distance_to(&other.outline.features);
 
-        match (&self.found.clues, &other.found.clues) {
+        match (&self.found.place, &other.found.place) {
             (Some(ours), Some(theirs)) if !(ours.stacks.is_empty() && theirs.stacks.is_empty()) => {
                 f32::midpoint(of_operators, ours.stacks.distance_to(&theirs.stacks))
             }
@@ -193,7 +193,7 @@ fn vote(
     entries: &[Entry],
     grouping: &Grouping,
 ) -> Option<usize> {
-    entry.found.clues.as_ref()?;
+    entry.found.place.as_ref().filter(|_| entry.found.origin != Origin::Seed)?;
 
     // All probes of one context are alike, whatever rewrite they aim at.
     let is_near = |distance| distance <= NEAR && entry.found.origin != Origin::Probe;

@@ -8,9 +8,9 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::examine::{Examine, Work, start_threads};
 use super::masking::{declarations, without_cause};
-use super::operators::{MEMBERSHIP, Operators, is_specific};
 use super::signature::Signature;
 use super::state::Store;
+use crate::defects::cause::operators::{MEMBERSHIP, Operators, is_specific};
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::expenses::{Expense, Purpose};

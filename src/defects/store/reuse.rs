@@ -127,7 +127,7 @@ impl Inputs {
         let found = &mut self.runs[run].entries[id].found;
 
         // Only the script of an older run is compared again, when its results are taken over.
-        let script = if found.clues.is_some() {
+        let script = if found.place.is_some() {
             std::mem::take(&mut found.script)
         } else {
             found.script.clone()
@@ -142,7 +142,7 @@ impl Inputs {
             let of_run = &mut self.runs[run].entries[id].found;
             found.origin = of_run.origin;
             found.is_generated = of_run.is_generated;
-            found.clues.clone_from(&of_run.clues);
+            found.place.clone_from(&of_run.place);
             found.stands_for = std::mem::take(&mut of_run.stands_for);
         }
 

@@ -22,10 +22,9 @@ use super::probes::Rewrite;
 use super::signature::Pairing;
 use super::state::Store;
 use super::steps::Step;
-use crate::defects::builds::{Builds, Harm};
+use crate::defects::builds::Builds;
 use crate::defects::explain::explainer::Explainer;
 use crate::defects::explain::{Frames, Sampler, WhereTime};
-use crate::defects::growth::Growing;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
@@ -42,7 +41,7 @@ use msf_smt::smtlib::fragment::Fragment;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
-use msf_solvers::solver::profile::{Source, Version};
+use msf_solvers::solver::profile::Version;
 use widening::Widening;
 
 /// Random seeds of a first confirmation, which should be quick. Spare time extends it to the whole
@@ -115,7 +114,7 @@ impl Session {
             machine: Machine::this(),
         };
         Session {
-            builds: Builds::of(target.clone()),
+            builds: Builds::of(InstalledProver::new(target.clone())),
             target: InstalledProver::new(target),
             references: References::new(InstalledProver::new(reference), further),
             fragment,
@@ -183,7 +182,9 @@ impl Session {
 
         let has_recovered = |suspect: &Suspect| {
             matches!(suspect.source, answers::Source::Step(Suspicion::Crash))
-                && judge.run(&self.target, &suspect.script(), limit).is_ok_and(|it| it.is_solved())
+                && suspect.script().is_ok_and(|script| {
+                    judge.run(&self.target, &script, limit).is_ok_and(|it| it.is_solved())
+                })
         };
         let has_changed = || {
             store.defects().any(|cause| is_answered(cause.best))
@@ -191,7 +192,7 @@ impl Session {
         };
 
         store.setting().has_builds_of(&self.setting)
-            && !(is_own_build(self.target.solver()) && has_changed())
+            && !(self.target.solver().is_own_build() && has_changed())
     }
 
     fn pairing(&self) -> Pairing {
@@ -229,7 +230,7 @@ impl Session {
 
 /// The label of a released solver; of a user's build also a checksum of its file.
 fn build(solver: &Solver) -> String {
-    if is_own_build(solver)
+    if solver.is_own_build()
         && let Ok(bytes) = std::fs::read(&solver.executable)
     {
         return format!("{} {}", solver.label(), checksum(&bytes));
@@ -239,10 +240,6 @@ fn build(solver: &Solver) -> String {
 
 fn checksum(bytes: &[u8]) -> String {
     format!("{:x}", FxBuildHasher.hash_one(bytes))
-}
-
-fn is_own_build(solver: &Solver) -> bool {
-    matches!(solver.profile.source, Source::Path { .. })
 }
 
 impl Examine for Session {
@@ -346,13 +343,9 @@ impl Examine for Session {
         self.analysis(work).target_answers(script, self.short_limit())
     }
 
-    fn fails_in(&self, build: &str, entry: &Entry, work: &Work<'_>) -> Result<bool, OracleError> {
-        let Some(earlier) = self.builds.find_earlier(build) else { return Ok(true) };
+    fn find_builds(&self, entry: &Entry, work: &Work<'_>) -> Option<(&Builds, Duration)> {
         let limit = self.test_limit_of(entry).unwrap_or(self.thresholds(work).short_limit());
-
-        // A reduction can slip from a new cause to a known one, so the script as it was found counts.
-        let script = entry.growing().map_or_else(|| entry.found.script.0.clone(), Growing::script);
-        self.builds.fails_too(&*earlier, &script, Harm::Slow, limit, work.interrupt)
+        Some((&self.builds, limit))
     }
 
     fn examine_growth(&self, step: Step, entry: &Entry, work: &mut Work<'_>) -> Result<(), Error> {

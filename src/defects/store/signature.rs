@@ -6,17 +6,18 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::operators::{
+use crate::defects::cause::operators::{
     BASIC, MEMBERSHIP, OPEN_RANGE, Operators, applications, is_predicate, is_specific,
     operator_of_rewrite,
 };
+use crate::defects::cause::{Diagnosis, MissingRewrites, Onset};
 use crate::defects::explain::Change;
 use crate::defects::growth::Growing;
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::theory::Theory;
-use crate::defects::reports::{Diagnosis, Doubt, Onset};
+use crate::defects::reports::Doubt;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::Script;
 
@@ -84,21 +85,6 @@ pub(crate) enum Pairing {
     Releases,
 }
 
-/// Rewrites that only the reference makes, and with whose results the target is quick.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
-pub(crate) struct MissingRewrites {
-    /// The operators of the rewritten terms.
-    #[serde(rename = "missing_rewrites")]
-    pub(crate) operators: Operators,
-    /// Whether [`MEMBERSHIP`] means only that operator. In stores of format 4 it means any regular
-    /// expression.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) membership_only: bool,
-    /// Whether there is one rewrite, and the reference is slow too where it cannot apply that.
-    pub(crate) sufficient: bool,
-}
-
 /// How exactly a signature points at one cause. The most exact is the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Vagueness {
@@ -106,22 +92,6 @@ pub(crate) struct Vagueness {
     lacks_rewrite: bool,
     rewrites: usize,
     operators: usize,
-}
-
-impl MissingRewrites {
-    pub(super) fn of(operators: Operators) -> Self {
-        let membership_only = operators.contains(MEMBERSHIP);
-        MissingRewrites { operators, membership_only, sufficient: false }
-    }
-
-    pub(super) fn is_empty(&self) -> bool {
-        self.operators.is_empty()
-    }
-
-    pub(super) fn includes(&self, operator: &str) -> bool {
-        self.operators.contains(operator)
-            || (!self.membership_only && self.operators.contains(operator_of_rewrite(operator)))
-    }
 }
 
 impl Signature {
@@ -164,8 +134,12 @@ impl Signature {
 
     /// The signature of the cause that this reduced script stands for.
     pub(crate) fn key(&self) -> Self {
-        let operators = self.naming_operators().iter().map(|it| operator_of_rewrite(it).to_owned());
-        Signature { operators: operators.collect(), ..self.clone() }
+        Signature { operators: self.name_operators(), ..self.clone() }
+    }
+
+    /// The operators of its cause, as a solver's search sees them.
+    pub(super) fn name_operators(&self) -> Operators {
+        self.naming_operators().iter().map(|it| operator_of_rewrite(it).to_owned()).collect()
     }
 
     /// The cause in a line of Markdown, as far as short runs show it.

@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 use super::answers::{Answers, Source, Suspect};
 use super::candidates::Folder;
 use super::entry::Entry;
-use super::event::{Dismissal, Event, Fact, Found, Setting};
+use super::event::{Dismissal, Event, Fact, Found, Origin, Setting, Tried};
 use super::grouping::{Cause, Grouping};
 use super::probable_causes::ProbableCauses;
 use super::signature::Signature;
@@ -156,7 +156,7 @@ impl Store {
                     Fact::Searched(_)
                     | Fact::Ran(_)
                     | Fact::Anonymised(_)
-                    | Fact::TriedOn { fails: true, .. }
+                    | Fact::TriedOn { result: Tried::Fails, .. }
                     | Fact::Located(_)
                     | Fact::Explained(_) => {}
                     _ => self.changed.push(id),
@@ -288,18 +288,26 @@ impl Store {
         self.causes().filter(|cause| self.entries[cause.best].is_confirmed())
     }
 
-    /// For each new cause that is not refuted, the number of the script that showed it first.
-    pub(crate) fn first_script_ids(&self) -> impl Iterator<Item = u32> {
+    /// For each new cause that is not refuted, what has shown it first in the search.
+    fn list_firsts(&self) -> impl Iterator<Item = &Found> {
         let standing = self.causes().filter(|it| !self.entries[it.best].is_refuted());
         let promising =
             self.unreduced().causes.iter().filter(|it| self.expected_doubt(it.best).is_none());
 
         standing.chain(promising).filter_map(|cause| {
-            cause
-                .members()
-                .filter_map(|(id, _)| Some(self.entries[id].found.bred_as.as_ref()?.0))
-                .min()
+            let all = cause.members().map(|(id, _)| &self.entries[id].found);
+            all.filter(|it| it.bred_as.is_some()).min_by_key(|it| &it.bred_as)
         })
+    }
+
+    /// The numbers of the scripts among those.
+    pub(crate) fn first_script_ids(&self) -> impl Iterator<Item = u32> {
+        let scripts = self.list_firsts().filter(|it| it.origin != Origin::Template);
+        scripts.filter_map(|it| Some(it.bred_as.as_ref()?.0))
+    }
+
+    pub(crate) fn count_causes_of_templates(&self) -> usize {
+        self.list_firsts().filter(|it| it.origin == Origin::Template).count()
     }
 
     /// For each defect, the numbers in the run of its confirmed reduced scripts.
@@ -337,7 +345,7 @@ impl Store {
     }
 
     pub(super) fn is_of_search(&self, id: usize) -> bool {
-        self.entries[self.whole(id)].found.clues.is_some()
+        self.entries[self.whole(id)].found.place.is_some()
     }
 
     /// The causes that the search has met in scripts of a fixed size, reduced or not, each with its

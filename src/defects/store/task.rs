@@ -139,7 +139,7 @@ impl Task {
         let (name, heard) = if let Subject::Suspect(suspect, _) = &self.subject {
             jury.is_generated = suspect.is_generated;
             let hear =
-                || suspect.case().map_or(Ok(Vec::new()), |it| jury.try_suspect(&it, &mut tally));
+                || suspect.case()?.map_or(Ok(Vec::new()), |it| jury.try_suspect(&it, &mut tally));
             let heard = isolated(hear);
 
             tally.asked.insert(suspect.name.clone(), 1);

@@ -10,9 +10,10 @@ use super::masking::hidden;
 use super::signature::Pairing;
 use super::views::List;
 use super::*;
+use crate::defects::cause::{Culprit, Onset};
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::judge::Symptom;
-use crate::defects::reports::{Conditions, Culprit, Evidence, Onset};
+use crate::defects::reports::{Conditions, Evidence};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 
@@ -101,7 +102,8 @@ fn of(atoms: &[&str]) -> Store {
 
 /// Makes the causes of the night `name` known.
 fn know(store: &mut Store, earlier: &Store, name: &str, scope: Scope) {
-    import::as_known(store, earlier, Path::new(name), scope, &import::Standing::default());
+    let standing = import::Standing { build: Some(name.to_owned()), ..Default::default() };
+    import::as_known(store, earlier, Path::new(name), scope, &standing);
     store.group();
 }
 

@@ -6,8 +6,9 @@ use super::running::FuzzRun;
 use super::setup::Source;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
 use crate::defects::shape::class_of;
-use crate::defects::store::{Candidate, Clues, Origin, PROBE, Setting, Store, Stored};
+use crate::defects::store::{Candidate, Origin, PROBE, Place, Setting, Store, Stored};
 use crate::fuzzing::record::copy_candidates;
+use crate::fuzzing::screen::is_users_seed;
 use msf_support::storage::{RecordError, names};
 
 impl FuzzRun<'_> {
@@ -75,14 +76,18 @@ impl FuzzRun<'_> {
             script,
             text,
             search,
-            origin: if bred.operator == PROBE { Origin::Probe } else { Origin::Input },
+            origin: match bred {
+                _ if is_users_seed(bred) => Origin::Seed,
+                _ if bred.operator == PROBE => Origin::Probe,
+                _ => Origin::Input,
+            },
             is_generated: self.setup.is_generated,
-            clues: Some(self.find_clues(known, samples)),
+            place: Some(self.find_place(known, samples)),
         };
         Ok(self.folders.add(&mut self.store, candidate, None)?)
     }
 
-    fn find_clues(&self, known: &Known, samples: &str) -> Clues {
+    fn find_place(&self, known: &Known, samples: &str) -> Place {
         let frames = match self.setup.source {
             Source::Solvers { examiner, .. } => examiner.solvers.read_samples(samples),
             Source::Replay(_) => None,
@@ -90,6 +95,6 @@ impl FuzzRun<'_> {
         let weigh = |&block: &u32| self.setup.code.map_or(0, |code| code.weight(block));
         let rare_blocks = known.behaviour.blocks.iter().map(weigh).sum();
 
-        Clues::of(&known.evaluated.observation.target.answer, frames.as_ref(), rare_blocks)
+        Place::of(&known.evaluated.observation.target.answer, frames.as_ref(), rare_blocks)
     }
 }

@@ -14,7 +14,7 @@ use crate::defects::growth::{Screening, Slow};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::candidate::{SearchResult, SearchRun};
 use crate::defects::shape::class_of;
-use crate::defects::store::{Candidate, Clues, Form, Origin, Stored};
+use crate::defects::store::{Candidate, Form, Origin, Owner, Place, Stored};
 use crate::fuzzing::search::templates::Member;
 use msf_support::isolate::isolated;
 use msf_support::pool::Priority;
@@ -25,7 +25,7 @@ const FIRST_SECONDS: f64 = 20.0;
 /// The time of templates for each second of scripts, while neither has shown a cause. Both times
 /// include the examination.
 const FIRST_SHARE: f64 = 0.5;
-/// The numbers of templates begin here, above those of all scripts.
+/// Files are named by number, so those of templates begin above those of all scripts.
 const FIRST_ID: u32 = 1 << 31;
 
 impl<'a> FuzzRun<'a> {
@@ -62,10 +62,9 @@ impl<'a> FuzzRun<'a> {
         let of_scripts =
             searched + self.store.seconds() + self.store.answer_seconds() - of_templates;
 
-        let (templates, scripts): (Vec<u32>, Vec<u32>) =
-            self.store.first_script_ids().partition(|&id| id >= FIRST_ID);
-        let weigh = |causes: &[u32]| weigh_causes(causes.len() as u32);
-        of_templates < FIRST_SHARE * of_scripts * weigh(&templates) / weigh(&scripts)
+        let templates = weigh_causes(self.store.count_causes_of_templates() as u32);
+        let scripts = weigh_causes(self.store.first_script_ids().count() as u32);
+        of_templates < FIRST_SHARE * of_scripts * templates / scripts
     }
 
     /// Gives the jobs the next generation, and says whether there is one.
@@ -123,7 +122,7 @@ impl<'a> FuzzRun<'a> {
             self.templates.tried += u64::from(screening.is_ok() || incident.is_some());
             if let Some(incident) = incident {
                 let id = self.number_template();
-                self.store.add_incident(incident, (id, 0), self.setup.is_generated);
+                self.store.add_incident(incident, (id, 0), Owner::of(self.setup.is_generated));
             }
 
             let Screening { difference, slow, counted, failure } = match screening {
@@ -198,7 +197,7 @@ impl<'a> FuzzRun<'a> {
             },
             origin: Origin::Template,
             is_generated: self.setup.is_generated,
-            clues: Some(Clues::default()),
+            place: Some(Place::default()),
         };
         self.has_news = true;
         Ok(self.folders.add(&mut self.store, candidate, Some(Form::of_template(growing)))?)

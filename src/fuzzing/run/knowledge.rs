@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::defects::cause::Operators;
 use crate::defects::known::{self, Pattern};
-use crate::defects::store::{Avoided, Operators, Signature, Store};
+use crate::defects::store::{Avoided, Signature, Store};
 use crate::fuzzing::record::Lesson;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::Script;

@@ -1,6 +1,6 @@
 //! The results of a run: the population, the front, the archive, the summary.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 use super::error::FuzzRunError;
 use super::population::{Known, Member};
@@ -9,6 +9,8 @@ use super::statistics::{hypervolume_of_population, mean, pareto_front, timeouts}
 use super::stopping::StopReason;
 use crate::fuzzing::record::blocks::write_reach;
 use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
+use crate::fuzzing::screen::INHERITED;
+use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_support::storage::{RecordError, names};
 
@@ -120,9 +122,20 @@ impl FuzzRun<'_> {
             charged_seconds: self.charged_seconds(),
             learned_patterns: self.learned_patterns(),
             internal_errors: self.recorder.internal_errors(),
+            seeds_left: self.count_seeds_left() as u64,
             afterwards_seconds,
             aftermath,
         }
+    }
+
+    /// A seed that repeats an earlier one needs no run.
+    fn count_seeds_left(&self) -> usize {
+        let (run, left) =
+            self.setup.seeds.split_at(self.state.next_seed.min(self.setup.seeds.len()));
+        let mut seen: HashSet<u128> = run.iter().map(|(_, it)| canonical_hash(it)).collect();
+
+        let users = left.iter().filter(|(name, _)| !name.starts_with(INHERITED));
+        users.filter(|(_, it)| seen.insert(canonical_hash(it))).count()
     }
 }
 

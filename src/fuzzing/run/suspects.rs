@@ -1,15 +1,15 @@
-//! Scripts on which a solver may be wrong, met on the way: one of each structural class is kept for
-//! a hunt.
+//! Scripts on which a solver may be wrong, met on the way, are kept for a hunt.
 
 use super::error::FuzzRunError;
 use super::population::Known;
 use super::running::FuzzRun;
 use crate::defects::oracle::caveats::is_beyond_judgement;
 use crate::defects::oracle::suspicion::{Incident, Subject, Suspicion};
+use crate::defects::store::Owner;
 use crate::fuzzing::screen::is_users_seed;
 
 impl FuzzRun<'_> {
-    /// Keeps the suspects of a generation, in slot order, so that which script of a class is kept
+    /// Keeps the suspects of a generation, in slot order, so that which of them are kept
     /// does not depend on who was ready first.
     pub(super) fn save_suspects<'a>(
         &mut self,
@@ -37,11 +37,9 @@ impl FuzzRun<'_> {
             let subject = Subject::Script(bred.script.clone());
             let incident = Incident { subject, suspicion, results: results.map(str::to_owned) };
             let bred_as = (bred.id.0, bred.generation);
-            if is_users_seed(bred) && suspicion != Suspicion::UnseenModel {
-                self.store.add_incident_of_seed(incident, bred_as);
-            } else {
-                self.store.add_incident(incident, bred_as, self.setup.is_generated);
-            }
+            let owner =
+                if is_users_seed(bred) { Owner::Seed } else { Owner::of(self.setup.is_generated) };
+            self.store.add_incident(incident, bred_as, owner);
         }
         Ok(self.folders.update_suspects(&mut self.store)?)
     }

@@ -6,10 +6,10 @@ use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
-use crate::defects::hunt::unchecked::SuspectRow;
 use crate::fuzzing::record::format::FrontRow;
 use crate::fuzzing::record::{read_defects, read_population, read_summary};
 use crate::fuzzing::run::FuzzRun;
+use crate::migrations::answers::read_suspects;
 use msf_smt::smtlib::canonical::hash_without_bound;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::{Command, Script};
@@ -54,9 +54,8 @@ impl Kept {
 
         let mut scripts: Vec<Script> =
             run.setup.seeds.iter().map(|(_, script)| script.compacted()).collect();
-        scripts.extend(
-            SuspectRow::read_all(root)?.iter().filter_map(|row| in_file(&root.join(row.name()))),
-        );
+        scripts
+            .extend(read_suspects(root)?.iter().filter_map(|row| in_file(&root.join(row.name()))));
         scripts.extend(read_defects(root)?.iter().filter_map(|defect| parsed(&defect.script)));
         scripts.extend(members.into_iter().map(|(_, script)| script));
         scripts.extend(run.state.population.iter().map(|member| member.bred().script.clone()));

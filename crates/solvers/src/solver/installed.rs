@@ -21,7 +21,7 @@ use super::executor::{self, Executor, NewProcess, Task};
 use super::process::{
     Breakpoints, Command, Covering, Interrupt, Limits, ProcessError, Run, SCRIPT, Stopped,
 };
-use super::profile::{CounterSource, Profile, SolverSpec, Version};
+use super::profile::{CounterSource, Profile, SolverSpec, Source, Version};
 use super::provision::Installed;
 use super::tactic;
 
@@ -91,6 +91,11 @@ impl RunOptions {
 }
 
 impl Solver {
+    /// Whether it is the user's program, which can change under its name, and no release.
+    pub fn is_own_build(&self) -> bool {
+        matches!(self.profile.source, Source::Path { .. })
+    }
+
     /// A solver from what is known of it.
     pub(super) fn new(spec: SolverSpec, profile: Profile, installed: Installed) -> Self {
         let Installed { executable, version, libraries } = installed;

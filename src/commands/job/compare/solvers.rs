@@ -12,7 +12,6 @@ use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::prover::InstalledProver;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
-use msf_solvers::solver::profile::Source;
 use msf_solvers::solver::provision::{Cache, known_profiles};
 use msf_support::digest::half_of;
 
@@ -62,7 +61,7 @@ impl Build {
         hash.update(format!("{arguments:?}"));
 
         let mut is_hidden = false;
-        if matches!(solver.profile.source, Source::Path { .. }) {
+        if solver.is_own_build() {
             let files = [solver.executable.clone(), solver.code_file(interrupt)];
             let files: Vec<_> = files.iter().filter_map(|it| it.metadata().ok()).collect();
             for file in &files {

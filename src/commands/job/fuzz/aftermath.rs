@@ -8,12 +8,13 @@ use std::time::{Duration, Instant};
 use super::earlier::Earlier;
 use super::job_summary;
 use super::news::{New, Night};
+use crate::commands::job::decisions::in_force;
 use crate::commands::job::excuses::{Excuses, Hearings};
-use crate::commands::job::recorded::{find_unchanged, read_labels, recorded};
+use crate::commands::job::recorded::{find_unchanged, read_answers, read_labels, recorded};
 use crate::defects::builds::Builds;
+use crate::defects::decisions::Decisions;
 use crate::defects::excuse::Trial;
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::defects::hunt::unchecked::Unchecked;
 use crate::defects::identity::read_build;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::store::Store;
@@ -22,6 +23,7 @@ use crate::fuzzing::record::format::{Aftermath, Summary};
 use crate::fuzzing::record::read_summary;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::number::counted;
 use msf_support::storage::{RunDirectory, names, read_json};
 
 /// What no run has excused in this time after the budget counts as new.
@@ -39,71 +41,112 @@ pub(crate) struct Failures {
     pub(crate) doubts: Vec<String>,
 }
 
+/// The solvers that a run began with.
+pub(super) struct Unchanged {
+    pub(super) builds: Builds,
+    pub(super) reference: Box<dyn Prover>,
+}
+
+impl Unchanged {
+    pub(super) fn of(solvers: [Solver; 2]) -> Self {
+        let [target, reference] = solvers.map(InstalledProver::new);
+        Unchanged { builds: Builds::of(target), reference: Box::new(reference) }
+    }
+}
+
 /// Completes a run's summary by its triage and hunt, and writes it. `tally` has the counts if the
-/// store has changed since the search. `solvers` are target and reference, or how one has changed.
+/// store has changed since the search. The error of `solvers` says how one has changed.
 pub(super) fn recount(
     run: &RunDirectory,
     summary: &mut Summary,
     tally: Option<Tally>,
-    solvers: Result<[Solver; 2], String>,
+    solvers: Result<Unchanged, String>,
+    decisions: &Decisions,
     interrupt: &Interrupt,
 ) -> anyhow::Result<Failures> {
     let root = run.root();
     take_counts(summary, tally);
+    let store = read_answers(root)?;
     let outcome = read_json::<Outcome>(&root.join(names::HUNT).join(hunt_names::HUNT))?;
-    summary.aftermath = count(root, outcome.as_ref())?;
+    summary.aftermath = count(root, &store, outcome.as_ref())?;
 
     let change = solvers.as_ref().err().cloned();
-    let (builds, reference) = solvers
-        .ok()
-        .map(|[target, other]| (Builds::of(target), InstalledProver::new(other)))
-        .unzip();
+    let (builds, reference) = solvers.ok().map(|it| (it.builds, it.reference)).unzip();
     let earlier = Earlier::read(root)?;
     let labels = read_labels(root)?;
-    let store = Store::read(root)?;
     let build = read_build(root);
     let trial = Trial { builds: builds.as_ref(), limit: recorded(root)?.0.limit, interrupt };
     let night = Night {
         run,
         hearings: Hearings {
             folder: &run.path(names::HUNT),
-            store: store.as_ref(),
+            store: Some(&store),
             target: &labels[0],
             build: build.as_deref(),
         },
-        excuses: Excuses { earlier: &earlier, trial },
+        excuses: Excuses { earlier: &earlier, decisions, trial },
+        store: &store,
         reference_label: &labels[1],
-        reference: reference.as_ref().map(|it| it as &dyn Prover),
+        reference: reference.as_deref(),
     };
 
     // The hunt of an older run has findings about helper solvers among the others.
-    let found = outcome.iter().flat_map(|it| &it.defects);
-    let own: Vec<&Defect> = found.filter(|it| it.accuses_one_of(&labels)).collect();
-    let mut news = interrupt.until(Some(Instant::now() + TIME_FOR_EXCUSES), |halt| {
-        let night = night.until(halt);
-        let mut news = night.list_findings(&own);
+    let found = outcome.map_or_default(|it| it.defects);
+    let own: Vec<&Defect> = found.iter().filter(|it| it.accuses_one_of(&labels)).collect();
+    let deadline = Instant::now() + TIME_FOR_EXCUSES;
+    interrupt.until(Some(deadline), |halt| {
+        let mut news = night.until(halt).list_findings(&own);
         if summary.defects > 0 {
-            news.extend(night.list_defects()?);
+            news.extend(night.until(halt).list_defects()?);
         }
-        anyhow::Ok(news)
-    })?;
 
-    summary.aftermath.unchecked_fault = night.find_unchecked_fault();
-    let unchecked = summary.aftermath.unchecked_fault.as_ref().map(|it| {
-        format!("a crash or a contradiction is left unchecked, {it}, which --resume checks")
-    });
-    let doubts: Vec<String> = change.into_iter().chain(unchecked).collect();
-    job_summary::write(run, summary, &news, &doubts, &earlier)?;
+        summary.aftermath.unchecked_fault = night.find_unchecked_fault();
+        let undecided = night.until(halt).find_undecided(&found);
+        let doubts = change.into_iter().chain(list_doubts(summary, &store, undecided)).collect();
+        conclude(summary, news, doubts, night)
+    })
+}
+
+/// Why a run whose solvers have not changed is no pass.
+fn list_doubts(summary: &Summary, store: &Store, undecided: Option<&Defect>) -> Vec<String> {
+    let doubts = [
+        summary.aftermath.unchecked_fault.as_ref().map(|it| {
+            format!("a crash or a contradiction is left unchecked, {it}, which --resume checks")
+        }),
+        undecided.map(|it| {
+            let number = &it.number;
+            format!(
+                "no solver decides the contradiction of finding {number}, which mark can accept"
+            )
+        }),
+        (summary.seeds_left > 0).then(|| {
+            format!("the search ended before {}", counted(summary.seeds_left as usize, "seed"))
+        }),
+        store
+            .find_unsettled_seed()
+            .map(|it| format!("a slow seed is left unexamined, candidate {}", it.found.name)),
+    ];
+    doubts.into_iter().flatten().collect()
+}
+
+/// Writes both summaries.
+fn conclude(
+    summary: &mut Summary,
+    mut news: Vec<New<'_>>,
+    doubts: Vec<String>,
+    Night { run, excuses, .. }: Night<'_>,
+) -> anyhow::Result<Failures> {
+    job_summary::write(run, summary, &news, &doubts, excuses)?;
 
     // This comes last, so that nothing is known of which no summary has told.
-    summary.aftermath.reported = Some(list_reported(&news));
+    note_reported(&mut summary.aftermath, &news);
     run.write(names::SUMMARY, &serde_json::to_vec_pretty(summary)?)?;
 
     news.retain(|it| it.decision.is_none());
     let regressions = news.iter().filter(|it| it.no_regression.is_none()).count();
     Ok(Failures {
-        all: news.len() + earlier.returned().count(),
-        regressions: regressions + earlier.regressed().count(),
+        all: news.len() + excuses.earlier.returned().count(),
+        regressions: regressions + excuses.earlier.regressed().count(),
         doubts,
     })
 }
@@ -119,7 +162,10 @@ pub(in crate::commands::job) fn update_summary(
     let Some(mut summary) = read_summary(run.root())? else { return Ok(()) };
 
     match find_unchanged(run.root(), profiles)? {
-        solvers @ Ok(_) => recount(run, &mut summary, tally, solvers, interrupt).map(drop),
+        Ok(solvers) => {
+            let solvers = Ok(Unchanged::of(solvers));
+            recount(run, &mut summary, tally, solvers, in_force(), interrupt).map(drop)
+        }
         Err(_) => update_counts(run, tally),
     }
 }
@@ -142,29 +188,38 @@ fn take_counts(summary: &mut Summary, tally: Option<Tally>) {
 }
 
 /// The counts of a run's triage and hunt. It also writes the suspects' probable causes.
-fn count(root: &Path, outcome: Option<&Outcome>) -> anyhow::Result<Aftermath> {
+fn count(root: &Path, store: &Store, outcome: Option<&Outcome>) -> anyhow::Result<Aftermath> {
     let has_list = root.join(names::TRIAGE).join(LIST).is_file();
     let triage = has_list.then(|| format!("{}/{LIST}", names::TRIAGE));
-    let Some(outcome) = outcome else { return Ok(Aftermath { triage, ..Aftermath::default() }) };
 
-    let unchecked = Unchecked::of_run(root, outcome)?;
-    unchecked.write_probable(root)?;
+    let unchecked = store.unchecked();
+    let has_suspects = outcome.is_some() || unchecked.notable > 0;
+    outcome.map_or(Ok(()), |_| unchecked.write_probable(root))?;
     Ok(Aftermath {
         triage,
-        wrong_answers: Some(outcome.wrong_answers() as u64),
-        other_findings: Some(outcome.other_findings() as u64),
-        alike_findings: Some(outcome.alike_findings() as u64),
-        unjudged_suspects: Some(unchecked.notable as u64),
-        hunt: Some(names::HUNT.to_owned()),
+        wrong_answers: outcome.map(|it| it.wrong_answers() as u64),
+        other_findings: outcome.map(|it| it.other_findings() as u64),
+        alike_findings: outcome.map(|it| it.alike_findings() as u64),
+        unjudged_suspects: has_suspects.then_some(unchecked.notable as u64),
+        repeating_suspects: unchecked.repeating as u64,
+        hunt: outcome.map(|_| names::HUNT.to_owned()),
         ..Aftermath::default()
     })
 }
 
-/// What later nights take as known. A finding that is no regression has failed no night, so it is
-/// judged anew. The store has that doubt of a slow defect.
-fn list_reported(news: &[New]) -> Vec<String> {
-    let known = news.iter().filter(|it| !it.is_finding() || it.no_regression.is_none());
-    known.flat_map(|it| it.alike.iter().chain([&it.name])).cloned().collect()
+/// Notes what later nights take as known. A finding that is no regression has failed no night, so
+/// it is judged anew. The store has that doubt of a slow defect.
+fn note_reported(aftermath: &mut Aftermath, news: &[New<'_>]) {
+    let reported = aftermath.reported.insert(Vec::new());
+
+    for new in news.iter().filter(|it| !it.is_finding() || it.no_regression.is_none()) {
+        for name in new.alike.iter().chain([&new.name]) {
+            reported.push(name.clone());
+            aftermath
+                .excused_in
+                .extend(new.decision.map(|it| (name.clone(), it.cause.build.clone())));
+        }
+    }
 }
 
 /// Whom the wrong results of a run's hunt are about, in words.

@@ -6,10 +6,11 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use super::Asked;
-use super::aftermath::{Failures, recount};
-use crate::commands::job::recorded::{find_unchanged, recorded};
+use super::aftermath::{Failures, Unchanged, recount};
+use crate::commands::job::decisions::in_force;
+use crate::commands::job::recorded::{find_unchanged, read_answers, recorded};
 use crate::commands::job::triage::{Extent, Given, TriageRequest, triaged};
-use crate::defects::hunt::unchecked::{Unchecked, read_outcome};
+use crate::defects::store::Store;
 use crate::defects::store::views::RunFolders;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::Summary;
@@ -65,7 +66,12 @@ impl Asked<'_> {
         }
 
         let target = solvers.as_ref().ok().map(|[target, _]| target.clone());
-        let failures = recount(&directory, &mut summary, folders.tally(), solvers, interrupt)?;
+        let solvers = solvers.map(Unchanged::of);
+        let failures =
+            recount(&directory, &mut summary, folders.tally(), solvers, in_force(), interrupt)?;
+        if self.hunts && !interrupt.is_set() {
+            tell_of_unchecked(&summary);
+        }
 
         // A build in which nothing was judged would only displace those that later nights ask.
         let has_news = summary.aftermath.reported.as_ref().is_some_and(|it| !it.is_empty());
@@ -82,10 +88,7 @@ impl Asked<'_> {
     ) -> anyhow::Result<()> {
         let root = &run.root().to_owned();
         let (config, _) = recorded(root)?;
-        let before = read_outcome(root)?;
-        let is_paused = before.defects.iter().any(|it| it.unfinished || it.size_note.is_some());
-        let hunts =
-            self.hunts && (is_paused || !Unchecked::of_run(root, &before)?.suspects.is_empty());
+        let hunts = self.hunts && has_open_answers(&read_answers(root)?);
 
         let triages = self.triages && config.confirm.enabled;
         // A list that is there must not fall behind the run.
@@ -106,13 +109,21 @@ impl Asked<'_> {
         let given = Given { deadline: time.deadline, hunt, ..Given::default() };
         let (_, after) = triaged(&request, Some(run), interrupt, &given)?;
 
-        let notable = Unchecked::of_run(root, &after)?.notable;
-        if hunts && notable > 0 && !interrupt.is_set() {
-            let answers = counted(notable, "suspect answer");
-            say!("hunt: {answers} not checked, because the budget was used up");
-        }
         after.tally.nothing_compared().inspect(|why| say!("hunt: {why}"));
         Ok(())
+    }
+}
+
+fn has_open_answers(store: &Store) -> bool {
+    let mut findings = store.findings().reports().iter().map(|it| &it.defect);
+    findings.any(|it| it.unfinished || it.size_note.is_some())
+        || !store.unchecked().suspects.is_empty()
+}
+
+fn tell_of_unchecked(summary: &Summary) {
+    if let Some(count @ 1..) = summary.aftermath.unjudged_suspects {
+        let answers = counted(count as usize, "suspect answer");
+        say!("hunt: {answers} not checked, because the budget was used up");
     }
 }
 

@@ -5,20 +5,20 @@ mod findings;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
-use crate::commands::job::decisions::in_force;
 use crate::commands::job::patterns::patterns_within;
 use crate::commands::job::recorded::{read_standing, read_store, recorded};
-use crate::defects::decisions::Decision;
-use crate::defects::guard::recheck::{KnownDefect, recheck};
-use crate::defects::identity::Identity;
+use crate::defects::cause::Identity;
+use crate::defects::decisions::{Decision, Decisions};
+use crate::defects::guard::recheck::{KnownDefect, Retest, recheck};
 use crate::defects::results::{Part, PathKind, parts_at, whole_record};
 use crate::defects::store::import::{self, Scope, Standing};
-use crate::defects::store::{Entry, Session, Store, Suspect};
+use crate::defects::store::{Entry, Store, Suspect};
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::blocks::read_corpus;
-use crate::fuzzing::record::format::{BlocksRow, Environment, Summary};
+use crate::fuzzing::record::format::{BlocksRow, Environment};
 use crate::fuzzing::record::read_summary;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
@@ -144,7 +144,8 @@ impl Earlier {
             generator: config.generator,
             started_at,
             blocks: read_last_row::<BlocksRow>(&path.join(names::BLOCKS))?.map(|row| row.blocks),
-            has_taken_over: taken.takes_over && summary.as_ref().is_some_and(Summary::is_final),
+            has_taken_over: taken.takes_over
+                && summary.as_ref().is_some_and(|it| it.is_final() && it.seeds_left == 0),
             has_summary,
             unchecked_fault: aftermath.and_then(|it| it.unchecked_fault.clone()),
         });
@@ -212,9 +213,10 @@ impl Earlier {
             let faults = || store.list_faults().map(|(suspect, _)| suspect);
             let unreported = faults().filter(|it| !run.has_summary && store.has_finding(it));
             let unchecked = faults().filter(|it| !store.has_heard(it)).skip_while(is_excused);
-            scripts.extend(
-                unreported.chain(unchecked.take(MOST_UNCHECKED)).map(|it| it.script().compacted()),
-            );
+            for suspect in unreported.chain(unchecked.take(MOST_UNCHECKED)) {
+                let script = suspect.script().with_context(|| run.root.display().to_string())?;
+                scripts.push(script.compacted());
+            }
         }
         Ok(scripts)
     }
@@ -242,12 +244,12 @@ impl Earlier {
     pub(super) fn recheck(
         &mut self,
         store: &mut Store,
-        session: &Session,
+        solvers: &dyn Retest,
         interrupt: &Interrupt,
     ) -> anyhow::Result<()> {
-        self.build = session.builds.name_own().map(str::to_owned);
+        self.build = solvers.builds().name_own().map(str::to_owned);
         let before = std::mem::take(&mut self.defects);
-        self.defects = recheck(&before, store, session, interrupt)?;
+        self.defects = recheck(&before, store, solvers, interrupt)?;
 
         // A defect keeps the cause of its report, although its other scripts have other operators.
         for (name, defect) in &mut self.defects {
@@ -263,7 +265,7 @@ impl Earlier {
                 defect.cause = cause;
             }
         }
-        self.recheck_findings(&before, session, interrupt)?;
+        self.recheck_findings(&before, solvers, interrupt)?;
 
         let is_newly_fixed = |name: &String| {
             self.defects.get(name).is_some_and(|it| it.fixed)
@@ -334,7 +336,11 @@ impl Earlier {
     }
 
     /// What is decided on a defect of an earlier run.
-    pub(super) fn find_decision(&self, defect: &KnownDefect) -> Option<&'static Decision> {
-        in_force().find(defect.identity.as_ref()?).filter(|it| !self.has_ended(it))
+    pub(super) fn find_decision<'a>(
+        &self,
+        defect: &KnownDefect,
+        decisions: &'a Decisions,
+    ) -> Option<&'a Decision> {
+        decisions.find(defect.identity.as_ref()?).filter(|it| !self.has_ended(it))
     }
 }

@@ -7,7 +7,9 @@ use std::path::Path;
 use super::earlier::Earlier;
 use super::news::New;
 use crate::commands::gate::Gate;
+use crate::commands::job::excuses::Excuses;
 use crate::commands::job::recorded::JOB_SUMMARY;
+use crate::defects::decisions::Decisions;
 use crate::defects::guard::recheck::KnownDefect;
 use crate::defects::reports::names::with_short_names;
 use crate::defects::store::import::Scope;
@@ -30,11 +32,12 @@ const MOST_NAMED: usize = 10;
 pub(super) fn write(
     run: &RunDirectory,
     summary: &Summary,
-    news: &[New],
+    news: &[New<'_>],
     doubts: &[String],
-    earlier: &Earlier,
+    Excuses { earlier, decisions, .. }: Excuses<'_>,
 ) -> anyhow::Result<()> {
-    let (marked, news): (Vec<&New>, Vec<&New>) = news.iter().partition(|it| it.decision.is_some());
+    let (marked, news): (Vec<&New<'_>>, Vec<&New<'_>>) =
+        news.iter().partition(|it| it.decision.is_some());
     let news = &news[..];
 
     let short = |text: &str| with_short_names(text, &[&summary.target, &summary.reference]);
@@ -64,7 +67,7 @@ pub(super) fn write(
     for (number, why) in withdrawn_in(&run.path(names::TRIAGE)) {
         let _ = writeln!(page.text, "\nDefect {number:03} is withdrawn: {}.", plain(&why));
     }
-    page.known(earlier);
+    page.known(earlier, decisions);
     page.coverage();
     run.write(JOB_SUMMARY, short(&page.text).as_bytes())?;
     Ok(run.write("junit.xml", short(&junit("fuzz", &page.cases)).as_bytes())?)
@@ -101,7 +104,7 @@ pub(super) fn describe_tried(run: &Path, summary: &Summary) -> String {
     }
 }
 
-fn heading(summary: &Summary, tried: &str, news: &[&New], earlier: &Earlier) -> String {
+fn heading(summary: &Summary, tried: &str, news: &[&New<'_>], earlier: &Earlier) -> String {
     let findings = news.iter().filter(|it| it.is_finding()).count();
     let regressions = news.iter().filter(|it| it.no_regression.is_none()).count();
     let returned = earlier.returned().count();
@@ -134,11 +137,11 @@ impl Page<'_> {
         self.cases.push(Case { name: name.to_owned(), outcome });
     }
 
-    fn place(&self, new: &New) -> String {
+    fn place(&self, new: &New<'_>) -> String {
         new.script.strip_prefix(self.run.root()).unwrap_or(&new.script).display().to_string()
     }
 
-    fn script(&self, new: &New) -> String {
+    fn script(&self, new: &New<'_>) -> String {
         if let Some(example) = &new.example {
             return format!("; {}, at n = {EXAMPLE_SIZE}\n{example}", self.place(new));
         }
@@ -148,7 +151,7 @@ impl Page<'_> {
         format!("; {}\n{}", self.place(new), script.as_deref().unwrap_or("; not shown here\n"))
     }
 
-    fn failed(&self, new: &New) -> Outcome {
+    fn failed(&self, new: &New<'_>) -> Outcome {
         let why = new
             .symptom
             .as_ref()
@@ -156,14 +159,14 @@ impl Page<'_> {
         Outcome::Failed { why, text: self.script(new) }
     }
 
-    fn failure(&mut self, title: &str, new: &New) {
+    fn failure(&mut self, title: &str, new: &New<'_>) {
         let symptom = new.symptom.as_ref().map_or_default(|it| format!("{it}.\n\n"));
         let script = fenced("smt2", &self.script(new));
         let _ = write!(self.text, "\n## {title}: {}\n\n{symptom}{script}", new.why);
         self.case(&new.name, self.failed(new));
     }
 
-    fn others(&mut self, news: &[&New], scope: Scope) {
+    fn others(&mut self, news: &[&New<'_>], scope: Scope) {
         for (place, (new, because)) in
             news.iter().filter_map(|it| Some((it, it.no_regression?))).enumerate()
         {
@@ -182,7 +185,7 @@ impl Page<'_> {
         }
     }
 
-    fn marked(&mut self, marked: &[&New]) {
+    fn marked(&mut self, marked: &[&New<'_>]) {
         self.text.extend(marked.first().map(|_| "\n## Marked defects\n\n"));
         for new in marked {
             let decision = new.decision.map_or_default(ToString::to_string);
@@ -191,7 +194,7 @@ impl Page<'_> {
         }
     }
 
-    fn known(&mut self, earlier: &Earlier) {
+    fn known(&mut self, earlier: &Earlier, decisions: &Decisions) {
         let mut listed: Vec<(&String, &KnownDefect)> = Vec::new();
         for (name, defect) in earlier.defects.iter().filter(|(_, it)| !it.has_regressed()) {
             if !listed.iter().any(|(_, it)| repeats(defect, it)) {
@@ -201,8 +204,9 @@ impl Page<'_> {
 
         for (place, (name, defect)) in listed.into_iter().enumerate() {
             let KnownDefect { cause, fixed, returned, .. } = defect;
-            let decision =
-                earlier.find_decision(defect).map(|it| format!("; {}", plain(&it.to_string())));
+            let decision = earlier
+                .find_decision(defect, decisions)
+                .map(|it| format!("; {}", plain(&it.to_string())));
             let heading = if place == 0 { "\n## Known defects\n\n" } else { "" };
             let state = match (fixed, returned) {
                 (true, _) => "**fixed**",

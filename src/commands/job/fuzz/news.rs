@@ -8,12 +8,12 @@ use serde::Deserialize;
 
 use crate::commands::job::excuses::{Excuses, Hearings, read_scripts};
 use crate::defects::builds::Harm;
+use crate::defects::cause::{Identity, group_by_cause};
 use crate::defects::decisions::Decision;
 use crate::defects::excuse::Failure;
 use crate::defects::hunt::findings::Details;
 use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::FINDING_JSON;
-use crate::defects::identity::{Identity, group_by_cause};
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::performance::Confirmed;
@@ -21,8 +21,8 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::support::Support;
 use crate::defects::reports::{CauseReport, Doubt};
 use crate::defects::results::script_files_of;
-use crate::defects::store::Suspect;
 use crate::defects::store::views::{REPORT_JSON, SCRIPT};
+use crate::defects::store::{Store, Suspect};
 use msf_smt::smtlib::parser::{ParseOptions, parse_lenient};
 use msf_solvers::solver::process::Interrupt;
 use msf_support::markdown::{code, plain};
@@ -34,7 +34,7 @@ const FINDING: &str = "finding";
 const TIME_FOR_UNCHECKED: Duration = Duration::from_mins(1);
 
 /// A new defect or finding.
-pub(super) struct New {
+pub(super) struct New<'a> {
     pub(super) name: String,
     /// The names of the other findings that it stands for.
     pub(super) alike: Vec<String>,
@@ -47,10 +47,10 @@ pub(super) struct New {
     pub(super) example: Option<String>,
     /// `None` of a regression.
     pub(super) no_regression: Option<&'static str>,
-    pub(super) decision: Option<&'static Decision>,
+    pub(super) decision: Option<&'a Decision>,
 }
 
-impl New {
+impl New<'_> {
     /// A regression, without further words.
     pub(super) fn named(name: String, why: String, script: PathBuf) -> Self {
         New {
@@ -76,6 +76,7 @@ pub(super) struct Night<'a> {
     pub(super) run: &'a RunDirectory,
     pub(super) hearings: Hearings<'a>,
     pub(super) excuses: Excuses<'a>,
+    pub(super) store: &'a Store,
     pub(super) reference_label: &'a str,
     /// `None` if a solver has changed since the run began.
     pub(super) reference: Option<&'a dyn Prover>,
@@ -114,7 +115,7 @@ impl<'a> Night<'a> {
     }
 
     /// The confirmed defects, in the order of their list.
-    pub(super) fn list_defects(self) -> anyhow::Result<Vec<New>> {
+    pub(super) fn list_defects(self) -> anyhow::Result<Vec<New<'a>>> {
         let mut all = Vec::new();
         for defect in script_files_of(&[self.run.root()])? {
             let folder = self.run.path(names::DEFECTS).join(&defect.name);
@@ -125,8 +126,13 @@ impl<'a> Night<'a> {
 
             let decision = Identity::read(&folder).and_then(|(identity, _)| {
                 let files = [defect.best(), folder.join(SCRIPT)];
-                let failure = Failure::new(identity, Harm::Slow, || read_scripts(files));
-                self.excuses.find_decision(&failure)
+                let list_scripts = || {
+                    let seeds = self.store.list_seeds_of(defect.name.parse().ok()?);
+                    let seeds = seeds.map(|it| (defect.best(), it.clone()));
+                    Some(read_scripts(files)?.into_iter().chain(seeds).collect())
+                };
+                let identity = identity.in_build(self.hearings.build);
+                self.excuses.find_decision(&Failure::new(identity, Harm::Slow, list_scripts))
             });
             let why = cause.as_ref().map_or_else(|| "slow".to_owned(), in_brief);
             let new = New {
@@ -145,17 +151,17 @@ impl<'a> Night<'a> {
 
     /// Those of these wrong results that no earlier night excuses, with the crashes last. Each is
     /// judged by itself, and only then are alike ones listed as one.
-    pub(super) fn list_findings(self, found: &[&'a Defect]) -> Vec<New> {
+    pub(super) fn list_findings(self, found: &[&'a Defect]) -> Vec<New<'a>> {
         let mut judged: Vec<_> =
             found.iter().filter_map(|it| Some((*it, self.judge(it)?))).collect();
         // An unreduced script resembles several causes, which it must not join.
         judged.order_by_key(|(it, _)| (it.kind == FindingKind::Crash, it.size_note.is_some()));
 
-        let mut all: Vec<New> = Vec::new();
+        let mut all: Vec<New<'a>> = Vec::new();
         for group in group_by_cause(judged, |(it, _)| Identity::of_finding(it)) {
             let start = all.len();
             for (_, new) in group {
-                let has_its_verdict = |it: &&mut New| {
+                let has_its_verdict = |it: &&mut New<'_>| {
                     (it.no_regression, it.decision) == (new.no_regression, new.decision)
                 };
                 match all[start..].iter_mut().find(has_its_verdict) {
@@ -168,7 +174,7 @@ impl<'a> Night<'a> {
     }
 
     /// `None` if an earlier night has reported it.
-    fn judge(self, finding: &'a Defect) -> Option<New> {
+    fn judge(self, finding: &'a Defect) -> Option<New<'a>> {
         let failure = self.hearings.describe(finding);
         if self.excuses.is_known(&failure) {
             return None;
@@ -195,17 +201,27 @@ impl<'a> Night<'a> {
         self.reference.is_some_and(|it| self.excuses.trial.is_shared_by(it, failure))
     }
 
+    /// The first contradiction in which the target may be the wrong one, and which is not marked.
+    pub(super) fn find_undecided(self, findings: &'a [Defect]) -> Option<&'a Defect> {
+        findings.iter().filter(|it| it.kind == FindingKind::Disagreement && !it.once).find(|it| {
+            let failure = self.hearings.describe(it);
+
+            !failure.identity.is_of_reference
+                && self.excuses.find_decision(&failure).is_none()
+                && !self.is_shared_by_reference(&failure)
+        })
+    }
+
     /// The first suspect on which the target has failed, and which is neither checked nor shown by a
     /// run to be old or harmless.
     pub(super) fn find_unchecked_fault(self) -> Option<String> {
-        let Hearings { store, target, build, .. } = self.hearings;
-        let store = store?;
+        let Night { store, hearings: Hearings { target, build, .. }, .. } = self;
         let deadline = Instant::now() + TIME_FOR_UNCHECKED;
 
         self.excuses.trial.interrupt.until(Some(deadline), |interrupt| {
             let night = self.until(interrupt);
             let is_open = |&(suspect, kind): &(&Suspect, FindingKind)| {
-                let script = suspect.script();
+                let Ok(script) = suspect.script() else { return true };
                 let identity = Identity::of_suspect(kind, target, &script).in_build(build);
                 let scripts = || Some(vec![(self.run.path(&suspect.name), script.clone())]);
                 let failure = Failure::new(identity, Harm::Wrong(kind), scripts);

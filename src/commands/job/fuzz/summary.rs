@@ -7,7 +7,7 @@ use super::Fuzzed;
 use super::earlier::Earlier;
 use super::job_summary::describe_tried;
 use crate::defects::hunt::outcome::names::HELPERS;
-use crate::defects::hunt::unchecked::{PROBABLE, Unchecked, read_outcome};
+use crate::defects::hunt::unchecked::PROBABLE;
 use crate::defects::reports::names::short_name;
 use crate::defects::reports::rank::{count_ranked_last, split_ranked_last};
 use crate::defects::results::script_files_of;
@@ -282,8 +282,7 @@ impl Fuzzed {
 
     fn unchecked_suspects(&self, count: usize) -> String {
         let unchecked = format!("{} not checked", counted(count, "suspect answer"));
-        let left = read_outcome(&self.root).and_then(|it| Unchecked::of_run(&self.root, &it));
-        match left.map_or(0, |it| it.repeating) {
+        match self.summary.aftermath.repeating_suspects {
             0 => unchecked,
             repeating => format!("{unchecked} ({repeating} probably repeat a finding: {PROBABLE})"),
         }

@@ -2,11 +2,10 @@
 
 use std::path::PathBuf;
 
-use crate::commands::job::decisions::in_force;
 use crate::commands::job::excuses::Excuses;
 use crate::defects::builds::Harm;
+use crate::defects::cause::Identity;
 use crate::defects::excuse::{Failure, Scripts};
-use crate::defects::identity::Identity;
 use crate::defects::reports::{Certainty, DefectReport};
 use crate::defects::store::Store;
 use crate::defects::store::views::List;
@@ -19,7 +18,7 @@ pub(super) fn note_decisions(
     excuses: Excuses<'_>,
 ) {
     // An identity parses its script, and a triage writes its list often.
-    if in_force().all().is_empty() {
+    if excuses.decisions.all().is_empty() {
         return;
     }
 

@@ -3,14 +3,15 @@
 use std::path::Path;
 use std::time::Duration;
 
+use crate::commands::job::decisions::in_force;
 use crate::commands::job::excuses::{Excuses, Hearings};
 use crate::commands::job::fuzz::earlier::Earlier;
-use crate::commands::job::recorded::read_labels;
+use crate::commands::job::recorded::{read_answers, read_labels};
+use crate::defects::cause::{Identity, group_by_cause};
 use crate::defects::excuse::Trial;
-use crate::defects::hunt::outcome::Defect;
 use crate::defects::hunt::outcome::names::REPORT;
-use crate::defects::hunt::unchecked::{Unchecked, read_outcome};
-use crate::defects::identity::{Identity, group_by_cause, read_build};
+use crate::defects::hunt::outcome::{Defect, read_outcome};
+use crate::defects::identity::read_build;
 use crate::defects::reports::Finding;
 use crate::defects::reports::links::link_between;
 use crate::defects::results::name_of;
@@ -35,13 +36,13 @@ impl Hunts {
     ) -> anyhow::Result<Self> {
         // The builds of those runs may be gone, so nothing is run.
         let trial = Trial { builds: None, limit: Duration::ZERO, interrupt };
-        let excuses = Excuses { earlier: known, trial };
+        let excuses = Excuses { earlier: known, decisions: in_force(), trial };
 
         let mut found = Vec::new();
         let mut unchecked_suspects = 0;
         for &run in runs {
             let outcome = read_outcome(run)?;
-            unchecked_suspects += Unchecked::of_run(run, &outcome)?.count_open();
+            unchecked_suspects += read_answers(run)?.unchecked().count_open();
 
             let solvers = read_labels(run)?;
             let own = outcome.defects.into_iter().filter(|it| it.accuses_one_of(&solvers));

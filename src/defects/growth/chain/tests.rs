@@ -85,8 +85,8 @@ fn one_loop_with_two_repeaters_is_two_defects() {
         find(paths, &[("main;replace", 50)]).expect("a chain")
     };
 
-    assert_eq!(below("add").is_same_as(&below("add")), Some(true));
-    assert_eq!(below("add").is_same_as(&below("value")), Some(false));
+    assert!(below("add").name_counted().is_some());
+    assert_ne!(below("add").name_counted(), below("value").name_counted());
 }
 
 #[test]

@@ -15,7 +15,6 @@ use msf_solvers::evaluate::written;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::{RunOptions, Solver};
 use msf_solvers::solver::process::{Interrupt, Limits};
-use msf_solvers::solver::profile::Source;
 use msf_support::shell::quote;
 
 /// A solver on this machine, under the name that reports use.
@@ -79,7 +78,7 @@ impl InstalledProver {
     /// user has somewhere, and the script as `instance.smt2`.
     fn command_line(&self, text: &str, options: RunOptions) -> String {
         let command = self.solver.command_for(text, Path::new("instance.smt2"), options);
-        let is_the_users = matches!(self.solver.profile.source, Source::Path { .. });
+        let is_the_users = self.solver.is_own_build();
         let name = command.program.file_name().filter(|_| !is_the_users);
         let program = name.unwrap_or(command.program.as_os_str());
         let words = std::iter::once(program)

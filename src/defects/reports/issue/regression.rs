@@ -4,9 +4,9 @@
 use std::fmt;
 
 use super::Issue;
+use crate::defects::cause::Onset;
 use crate::defects::matrix::Verdict;
 use crate::defects::oracle::comparison::{Comparison, Conclusion};
-use crate::defects::reports::cause::Onset;
 use msf_solvers::solver::profile::{Profiles, SolverSpec, Version};
 use msf_support::markdown::plain;
 use msf_support::order::Order;

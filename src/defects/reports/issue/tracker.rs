@@ -5,10 +5,11 @@ use std::fmt;
 
 use super::regression::History;
 use super::{Issue, MOST_INLINE};
+use crate::defects::cause::Onset;
 use crate::defects::oracle::performance::Confirmed;
+use crate::defects::reports::CauseReport;
 use crate::defects::reports::growth::{GrowthReport, PROGRAM};
 use crate::defects::reports::public::Public;
-use crate::defects::reports::{CauseReport, Onset};
 use msf_solvers::solver::installed::SAFE_MODE;
 use msf_solvers::solver::profile::{Profiles, SolverSpec, Source};
 use msf_support::markdown::plain;

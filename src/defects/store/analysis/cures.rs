@@ -5,9 +5,9 @@ use std::collections::VecDeque;
 
 use super::diagnosis::Baseline;
 use super::{Analysis, Result};
+use crate::defects::cause::{Diagnosis, Robustness};
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::procedures::{other_procedures, turn_off_passes};
-use crate::defects::reports::{Diagnosis, Robustness};
 use crate::defects::store::signature::Signature;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;

@@ -3,11 +3,11 @@
 use super::diagnosis::Diagnosed;
 use super::onset::Scan;
 use super::{Analysis, Result};
+use crate::defects::cause::operators::Operators;
 use crate::defects::growth::{Demand, Growing};
 use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::verification::Trust;
 use crate::defects::store::event::{Explained, Form};
-use crate::defects::store::operators::Operators;
 use crate::defects::store::signature::{Pairing, Signature};
 
 impl Analysis<'_> {

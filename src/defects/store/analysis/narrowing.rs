@@ -2,13 +2,13 @@
 //! than a reduction.
 
 use super::{Analysis, Finding, IsSlow, Result};
+use crate::defects::cause::operators::{Operators, is_specific};
 use crate::defects::known::{Numbers, neutralised};
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
 use crate::defects::store::masking::{masked, pieces, with_assertions};
-use crate::defects::store::operators::{Operators, is_specific};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact, Form, Stored};
 use msf_smt::operator::declarations::assertion_indices;

@@ -2,9 +2,9 @@
 
 use super::diagnosis::Baseline;
 use super::{Analysis, Result};
+use crate::defects::cause::Onset;
 use crate::defects::oracle::judge::thresholds::slower_than;
 use crate::defects::oracle::prover::Prover;
-use crate::defects::reports::Onset;
 use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::solver::profile::Version;
 

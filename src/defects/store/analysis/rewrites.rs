@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::{Analysis, IsSlow, Result};
+use crate::defects::cause::operators::{Operators, rewrite_of};
 use crate::defects::oracle::judge::thresholds::SHORTEST_RUN;
 use crate::defects::oracle::prover::screening;
 use crate::defects::store::masking::{hidden, replaced};
-use crate::defects::store::operators::{Operators, rewrite_of};
 use crate::defects::store::probes::{MOST_TOKENS, Rewrite};
 use crate::defects::store::simplification::{choose_askable, is_value, read_result, words};
 use msf_smt::smtlib::printer::print_term;

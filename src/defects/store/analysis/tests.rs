@@ -3,12 +3,12 @@
 mod solvers;
 
 use super::*;
+use crate::defects::cause::operators::has_named;
+use crate::defects::cause::{Diagnosis, Robustness};
 use crate::defects::explain::Component;
 use crate::defects::growth::{Growing, Law, Series};
 use crate::defects::oracle::judge::Source;
 use crate::defects::oracle::verification::Trust;
-use crate::defects::reports::{Diagnosis, Robustness};
-use crate::defects::store::operators::has_named;
 use crate::defects::store::tests::{AT, NUMBER, script};
 use crate::defects::store::{Entry, Found, Reduced, Stored};
 use msf_solvers::solver::answer::Answer;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
-use super::{Session, checksum, is_own_build};
+use super::{Session, checksum};
 use crate::defects::explain::{Change, Changes, Sampled};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
@@ -86,7 +86,7 @@ impl SolverAccess for Session {
     }
 
     fn target_build(&self, work: &Work<'_>) -> Result<Option<String>, OracleError> {
-        if !is_own_build(self.target.solver()) {
+        if !self.target.solver().is_own_build() {
             return Ok(Some(self.target.version().to_owned()));
         }
 

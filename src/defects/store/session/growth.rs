@@ -59,7 +59,7 @@ impl Session {
     pub(super) fn recognise_growth(&self, entry: &Entry, work: &Work<'_>) -> Result<Option<Fact>> {
         let found = &entry.found;
         let is_small =
-            found.origin != Origin::Template && (found.bred_as.is_some() || found.clues.is_some());
+            found.origin != Origin::Template && (found.bred_as.is_some() || found.place.is_some());
         if is_small || !entry.is_new() || !self.setting.conditions.has_reference() {
             return Ok(None);
         }

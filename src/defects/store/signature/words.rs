@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use super::Signature;
+use crate::defects::cause::operators::{MEMBERSHIP, OPEN_RANGE, Operators, applications};
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::support::unusual_features;
 use crate::defects::oracle::theory::Theory;
-use crate::defects::store::operators::{MEMBERSHIP, OPEN_RANGE, Operators, applications};
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::Head;
 use msf_support::markdown::code;

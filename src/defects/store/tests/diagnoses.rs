@@ -1,17 +1,18 @@
 //! Grouping and ranking between two releases.
 
-use super::super::event::Explained;
+use super::super::event::{Explained, Tried};
 use super::super::examine::start_threads;
 use super::super::steps::{Occasion, Step};
 use super::examiner::out_of_time;
 use super::unreduced::plan_search;
 use super::*;
+use crate::defects::cause::{Diagnosis, Robustness};
 use crate::defects::explain::Component;
 use crate::defects::oracle::performance::Verdict;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::verification::{Trust, Verification};
 use crate::defects::reports::issue::tests::confirmed;
-use crate::defects::reports::{DefectReport, Diagnosis, Doubt, Robustness};
+use crate::defects::reports::{DefectReport, Doubt};
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::settings::{OptionChange, OptionChangeKind};
 
@@ -74,13 +75,7 @@ fn second_night(verifier: &str) -> Store {
     judge(&mut first, 0, verifier, 10);
 
     let mut second = of(&[]);
-    import::as_known(
-        &mut second,
-        &first,
-        Path::new("first"),
-        import::Scope::Confirmed,
-        &import::Standing::default(),
-    );
+    know(&mut second, &first, "first", Scope::Confirmed);
     second
 }
 
@@ -162,16 +157,20 @@ fn a_defect_shows_the_simplest_script_of_up_to_five_symptoms() {
 }
 
 #[test]
-fn a_known_defect_covers_its_component_only_in_the_same_build() {
-    for (build, new_causes) in [(Some("2"), 0), (Some("rebuilt"), 1), (None, 1)] {
-        let mut store = second_night("cvc5");
-        let diagnosis =
-            Diagnosis { first_bad_build: build.map(str::to_owned), ..strings_since("2") };
-
-        add_reduced(&mut store, BOTH, diagnosis.clone());
-        assert_eq!(store.causes().count(), 0, "it needs the known operator");
-        add_reduced(&mut store, NUMBER, diagnosis);
-        assert_eq!(store.causes().count(), new_causes, "{build:?}");
+fn a_known_defect_covers_its_component_only_if_its_build_fails_too() {
+    for (result, is_new) in [
+        (Tried::Fails, [false, false]),
+        (Tried::Missing, [false, true]),
+        (Tried::Passes, [true, true]),
+    ] {
+        let has_new_cause = ["(distinct (str.at a n) a)", NUMBER].map(|atom| {
+            let mut store = second_night("cvc5");
+            let id = add_reduced(&mut store, atom, strings_since("2"));
+            store.note(id, Fact::TriedOn { build: "first".into(), result });
+            store.group();
+            store.causes().count() == 1
+        });
+        assert_eq!(has_new_cause, is_new, "{result:?}");
     }
 }
 

@@ -25,7 +25,7 @@ pub(super) fn candidate(id: u32, atom: &str) -> Candidate {
         text: script(atom).print(),
         search,
         origin: Origin::Input,
-        clues: None,
+        place: None,
     }
 }
 

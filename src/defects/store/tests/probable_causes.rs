@@ -23,15 +23,15 @@ fn sample(stack: [&str; 2]) -> Stacks {
     stacks
 }
 
-fn stuck_in(function: &str) -> Clues {
-    Clues::of(&Answer::Timeout, Some(&Frames::Named(sample(["main", function]))), 0)
+fn stuck_in(function: &str) -> Place {
+    Place::of(&Answer::Timeout, Some(&Frames::Named(sample(["main", function]))), 0)
 }
 
 /// Adds a search's candidate, on which each solver has taken a second.
 pub(super) fn find(store: &mut Store, atom: &str, function: &str) -> usize {
     let candidate = Candidate {
         text: format!("{atom} {}", store.entries.len()),
-        clues: Some(stuck_in(function)),
+        place: Some(stuck_in(function)),
         ..candidate(store.entries.len() as u32, atom)
     };
 
@@ -109,13 +109,7 @@ fn a_known_change_hides_no_script_with_other_operators() {
     let mut first = of(&[]);
     add_change(&mut first, AT, SPLIT, "2");
     let mut second = of(&[]);
-    import::as_known(
-        &mut second,
-        &first,
-        Path::new("first"),
-        import::Scope::Confirmed,
-        &import::Standing::default(),
-    );
+    know(&mut second, &first, "first", Scope::Confirmed);
     let met = add_change(&mut second, AT, SPLIT, "2");
 
     let found = [BOTH, NUMBER].map(|atom| find(&mut second, atom, SPLIT));
@@ -294,10 +288,10 @@ fn a_merge_keeps_a_few_scripts_of_each_cause_and_all_without_a_probable_cause() 
 #[test]
 fn a_run_without_symbols_has_no_component_but_its_stacks_still_count() {
     let stacks = sample(["4a10", "5b20"]);
-    let clues = Clues::of(&Answer::Timeout, Some(&Frames::Stripped(stacks)), 0);
+    let place = Place::of(&Answer::Timeout, Some(&Frames::Stripped(stacks)), 0);
 
-    assert_eq!((&clues.component, clues.describe()), (&None, None));
-    assert!(clues.stacks.distance_to(&stuck_in(SPLIT).stacks) > 0.99);
+    assert_eq!((&place.component, place.describe()), (&None, None));
+    assert!(place.stacks.distance_to(&stuck_in(SPLIT).stacks) > 0.99);
     assert_eq!(
         stuck_in(SPLIT).describe().as_deref(),
         Some("The target was stuck in the string solver, in `smt::theory_seq::split`.")

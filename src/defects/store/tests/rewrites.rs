@@ -1,6 +1,7 @@
 //! Missing rewrites, and the probes that aim at them.
 
 use super::*;
+use crate::defects::cause::{MissingRewrites, operators};
 use msf_smt::smtlib::term::TermId;
 
 fn probes_of(script: &Script, term: TermId, result: TermId) -> Vec<Script> {
@@ -86,10 +87,8 @@ fn each_operator_of_regular_expressions_has_its_own_rewrites_except_in_the_store
 
 #[test]
 fn a_search_that_avoids_one_rewrite_of_regular_expressions_keeps_the_others() {
-    let signature = Signature {
-        rewrites: signature::MissingRewrites::of(["re.*".into()].into()),
-        ..Signature::default()
-    };
+    let signature =
+        Signature { rewrites: MissingRewrites::of(["re.*".into()].into()), ..Signature::default() };
     let script = script("(str.in_re a (re.comp (re.* re.all)))");
     let without = masking::without_cause(&script, &signature.key().avoided());
     let text = without.expect("it has the operator").print();

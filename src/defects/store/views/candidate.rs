@@ -10,7 +10,7 @@ use crate::defects::reports::candidate::{
     DefectRecord, DefectState, SearchResult, candidate_report, confirmation_lines, runs_table,
 };
 use crate::defects::reports::names::with_short_names;
-use crate::defects::store::{Clues, Dismissal, Entry, Folder, Store};
+use crate::defects::store::{Dismissal, Entry, Folder, Place, Store};
 
 /// A script of a run, as one of its folders shows it.
 pub(super) struct Shown<'a> {
@@ -46,8 +46,8 @@ impl<'a> Shown<'a> {
 
     pub(super) fn candidate_files(&self) -> BTreeMap<String, String> {
         let text = &self.entry.found.text;
-        let clues = self.entry.found.clues.as_ref().and_then(Clues::describe);
-        let report = candidate_report(&self.record, self.search, clues.as_deref(), text);
+        let place = self.entry.found.place.as_ref().and_then(Place::describe);
+        let report = candidate_report(&self.record, self.search, place.as_deref(), text);
         let report = with_short_names(&report, &[&self.record.target, &self.record.reference]);
         [(SCRIPT, text.clone()), (RUNS, self.table()), (REPORT, report)]
             .map(|(name, text)| (name.into(), text))

@@ -1,5 +1,7 @@
 //! `summary.json`: what `report` and scripts read.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 /// Reasons to stop after which a run can go on.
@@ -67,6 +69,9 @@ pub struct Summary {
     /// Scripts on which this program itself failed.
     #[serde(default)]
     pub internal_errors: u64,
+    /// The user's seeds that did not run.
+    #[serde(default)]
+    pub seeds_left: u64,
     /// Wall seconds of all that came after the search, also when the run was resumed.
     #[serde(default)]
     pub afterwards_seconds: f64,
@@ -89,12 +94,18 @@ pub struct Aftermath {
     pub alike_findings: Option<u64>,
     /// Suspects that no hunt has judged. Unseen models count once for each group without a check.
     pub unjudged_suspects: Option<u64>,
+    /// How many of those probably repeat a finding.
+    pub repeating_suspects: u64,
     /// The folder of the hunt, below the run directory.
     pub hunt: Option<String>,
     /// What later nights take as known, such as `defect 001` or `finding 002`. It is missing until
     /// `summary.md` is written.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reported: Option<Vec<String>>,
+    /// For each of those that a decision has excused, the build of that decision. A later night
+    /// must not take the wider faults of this run's build as known.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub excused_in: BTreeMap<String, Option<String>>,
     /// The first suspect on which the target has failed, and which nothing has checked or excused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unchecked_fault: Option<String>,

@@ -62,7 +62,7 @@ fn can_be_preloaded(solver: &Solver) -> Result<(), String> {
         Err("it is a wrapper script; name the executable that it starts".to_owned())
     } else if names_a_loader(&head) {
         Ok(())
-    } else if matches!(solver.profile.source, Source::Path { .. }) {
+    } else if solver.is_own_build() {
         Err(format!("it is linked statically; {}", advise_shared_build(solver.profile.family())))
     } else {
         // Its user has not built it, and so cannot follow advice on that.

@@ -14,7 +14,7 @@ use sha2::{Digest, Sha256};
 use super::{Cache, Installed, ProvisionError, find, known_profiles};
 use crate::solver::installed::Solver;
 use crate::solver::process::{Command, Interrupt, Limits, Scratch, run};
-use crate::solver::profile::{SolverSpec, Source};
+use crate::solver::profile::SolverSpec;
 use msf_support::digest::half_of;
 
 /// The folder in the cache. It must have nothing else, because any of its folders may be deleted.
@@ -85,13 +85,9 @@ fn parse_library(line: &str) -> Option<(String, PathBuf)> {
     is_own.then(|| (name.to_owned(), path.into()))
 }
 
-fn is_users(solver: &Solver) -> bool {
-    matches!(solver.profile.source, Source::Path { .. })
-}
-
 /// The name of a solver's build as it is now; `None` of a wrapper script.
 pub fn name_build(solver: &Solver) -> Option<String> {
-    if !is_users(solver) {
+    if !solver.is_own_build() {
         return Some(format!("{}@{}", solver.spec.name, solver.version));
     }
     Files::list(&solver.executable, None)?.digest().ok()
@@ -102,7 +98,7 @@ pub fn name_build(solver: &Solver) -> Option<String> {
 /// # Errors
 /// When the cache cannot be written.
 pub fn keep_build(solver: &Solver, cache: &Cache) -> Result<(), ProvisionError> {
-    let files = is_users(solver).then(|| Files::list(&solver.executable, None));
+    let files = solver.is_own_build().then(|| Files::list(&solver.executable, None));
     let Some(files) = files.flatten() else { return Ok(()) };
 
     let builds = cache.make(BUILDS)?;
@@ -131,7 +127,7 @@ pub fn find_build(name: &str, like: &Solver, cache: &Cache) -> Option<Solver> {
         let named = SolverSpec::parse(name).ok().filter(|it| !it.is_path())?;
         let spec = SolverSpec { options: like.spec.arguments().cloned().collect(), ..named };
         let release = find(&spec, &known_profiles(None, cache).ok()?, cache).ok();
-        return release.filter(|it| !is_users(it));
+        return release.filter(|it| !it.is_own_build());
     }
 
     // A program with a fixed path to its libraries would load those of a later build.

@@ -6,12 +6,11 @@ use std::path::Path;
 use super::Earlier;
 use crate::commands::job::guard::suite::test_of_finding;
 use crate::commands::job::recorded::read_labels;
-use crate::defects::guard::recheck::{FindingTest, KnownDefect};
+use crate::defects::cause::Identity;
+use crate::defects::guard::recheck::{FindingTest, KnownDefect, Retest};
 use crate::defects::hunt::outcome::{Defect, Outcome, names as hunt_names};
-use crate::defects::identity::Identity;
-use crate::defects::oracle::prover::Prover;
+use crate::defects::store::Store;
 use crate::defects::store::import::Standing;
-use crate::defects::store::{Session, Store};
 use msf_solvers::solver::process::Interrupt;
 use msf_support::storage::{names, read_json};
 
@@ -98,10 +97,10 @@ impl Earlier {
     pub(super) fn recheck_findings(
         &mut self,
         before: &BTreeMap<String, KnownDefect>,
-        session: &Session,
+        solvers: &dyn Retest,
         interrupt: &Interrupt,
     ) -> anyhow::Result<()> {
-        let target = session.target.name().to_owned();
+        let target = solvers.builds().target().name().to_owned();
         let is_about_target = |it: &KnownDefect| {
             it.is_finding() && it.identity.as_ref().is_some_and(|it| it.is_about(&target))
         };
@@ -113,7 +112,7 @@ impl Earlier {
             // Without its script, nobody would notice its fix and its return.
             if test.is_some() || finding.was_no_regression {
                 let mut finding = KnownDefect { test, ..finding.clone() };
-                finding.recheck_finding(session, interrupt)?;
+                finding.recheck_finding(solvers, interrupt)?;
                 self.defects.insert(name.clone(), finding);
             }
         }

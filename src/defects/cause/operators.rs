@@ -10,7 +10,7 @@ pub(crate) type Operators = BTreeSet<String>;
 
 /// Operators that nearly every script of a theory has. They name a cause only where it needs no
 /// other.
-pub(super) const BASIC: [&str; 19] = [
+pub(crate) const BASIC: [&str; 19] = [
     "str.++",
     "str.len",
     "seq.++",
@@ -39,26 +39,26 @@ const PREDICATES: [&str; 5] =
     ["str.contains", "str.prefixof", "str.suffixof", "str.<", "str.in_re"];
 /// The name of a range with an argument that is not a literal. Solvers handle that apart from all
 /// other regular expressions.
-pub(super) const OPEN_RANGE: &str = "re.range";
+pub(crate) const OPEN_RANGE: &str = "re.range";
 /// The name of all other operators of regular expressions.
-pub(super) const MEMBERSHIP: &str = "str.in_re";
+pub(crate) const MEMBERSHIP: &str = "str.in_re";
 
 /// Whether an operator tells something about a cause.
-pub(super) fn is_specific(operator: &str) -> bool {
+pub(crate) fn is_specific(operator: &str) -> bool {
     !BASIC.contains(&operator) && !CONNECTIVES.contains(&operator)
 }
 
-pub(super) fn is_predicate(operator: &str) -> bool {
+pub(crate) fn is_predicate(operator: &str) -> bool {
     PREDICATES.contains(&operator)
 }
 
 /// The operator of a term, as a solver's search sees it.
-pub(super) fn operator_of(terms: &Terms, term: TermId) -> Option<&'static str> {
+pub(crate) fn operator_of(terms: &Terms, term: TermId) -> Option<&'static str> {
     rewrite_of(terms, term).map(operator_of_rewrite)
 }
 
 /// The operator of a term, as a solver's rewriter sees it.
-pub(super) fn rewrite_of(terms: &Terms, term: TermId) -> Option<&'static str> {
+pub(crate) fn rewrite_of(terms: &Terms, term: TermId) -> Option<&'static str> {
     let Head::Operator(operator) = terms.head(term) else { return None };
     let is_literal = |term: TermId| matches!(terms.head(term), Head::Literal(_));
     let is_number = |term| {
@@ -82,7 +82,7 @@ pub(super) fn rewrite_of(terms: &Terms, term: TermId) -> Option<&'static str> {
 }
 
 /// Each operator of regular expressions has its own rewrites, but one procedure decides them all.
-pub(super) fn operator_of_rewrite(name: &str) -> &str {
+pub(crate) fn operator_of_rewrite(name: &str) -> &str {
     if (name.starts_with("re.") && name != OPEN_RANGE) || name == "str.to_re" {
         MEMBERSHIP
     } else {
@@ -91,19 +91,19 @@ pub(super) fn operator_of_rewrite(name: &str) -> &str {
 }
 
 /// Whether this is the name of a term's operator or of its rewrite.
-pub(super) fn is_named(terms: &Terms, term: TermId, name: &str) -> bool {
+pub(crate) fn is_named(terms: &Terms, term: TermId, name: &str) -> bool {
     rewrite_of(terms, term).is_some_and(|own| own == name || operator_of_rewrite(own) == name)
 }
 
-pub(super) fn has_named(script: &Script, name: &str) -> bool {
+pub(crate) fn has_named(script: &Script, name: &str) -> bool {
     applications(script).any(|(term, _)| is_named(&script.terms, term, name))
 }
 
-pub(super) fn has_all(script: &Script, names: &Operators) -> bool {
+pub(crate) fn has_all(script: &Script, names: &Operators) -> bool {
     names.iter().all(|name| has_named(script, name))
 }
 
-pub(super) fn applications(script: &Script) -> impl Iterator<Item = (TermId, &'static str)> {
+pub(crate) fn applications(script: &Script) -> impl Iterator<Item = (TermId, &'static str)> {
     let roots = script.commands.iter().flat_map(Command::terms);
     script.terms.subterms(roots).filter_map(|term| Some((term, operator_of(&script.terms, term)?)))
 }

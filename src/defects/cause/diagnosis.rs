@@ -52,18 +52,6 @@ impl Diagnosis {
         self.cure.as_ref().filter(|it| it.kind != OptionChangeKind::NewSwitchOff)
     }
 
-    /// The cure of both scripts, if it undoes a change.
-    pub(crate) fn find_shared_cure(&self, other: &Diagnosis) -> Option<&OptionChange> {
-        self.undoing_cure().filter(|&it| Some(it) == other.undoing_cure())
-    }
-
-    /// Whether both scripts fail in one component since one release.
-    pub(crate) fn begins_as(&self, other: &Diagnosis) -> bool {
-        self.component.is_some()
-            && self.component == other.component
-            && self.first_bad == other.first_bad
-    }
-
     /// The change in the solver in a line of Markdown, with a `summary` of what the example needs.
     /// A better place, such as a sufficient rewrite or a loop, leaves the component out.
     pub(crate) fn headline(&self, summary: &str, has_better_place: bool) -> String {
@@ -81,7 +69,7 @@ impl Diagnosis {
 
     /// Whether the component is only the class in which a short run was stuck, and a longer run is
     /// stuck in this function of another class.
-    pub(super) fn is_refuted_by(&self, function: &str) -> bool {
+    pub(crate) fn is_refuted_by(&self, function: &str) -> bool {
         let Some(Component::Other(class)) = &self.component else { return false };
         let is_of_class = |function: &str| class_of(function) == class;
 
@@ -94,7 +82,7 @@ impl Diagnosis {
     }
 
     /// The two versions, as Markdown.
-    pub(super) fn range(&self) -> String {
+    pub(crate) fn range(&self) -> String {
         if self.is_fixed_later() {
             return plain(&format!("no longer in {}", self.last_good));
         }
@@ -102,13 +90,13 @@ impl Diagnosis {
     }
 
     /// A cure that undoes no change, as Markdown.
-    pub(super) fn describe_workaround(&self) -> Option<String> {
+    pub(crate) fn describe_workaround(&self) -> Option<String> {
         let cure = self.cure.as_ref().filter(|_| self.describe_cure().is_none())?;
         Some(format!("{} avoids it", code(&cure.argument)))
     }
 
     /// The change that the cure undoes, as Markdown.
-    pub(super) fn describe_cure(&self) -> Option<String> {
+    pub(crate) fn describe_cure(&self) -> Option<String> {
         let argument = code(&self.undoing_cure().filter(|_| !self.is_fixed_later())?.argument);
         Some(match self.changed_default() {
             Some(_) => format!("a changed default, formerly {argument}"),
