@@ -1,6 +1,7 @@
 //! From a suspicious script to a bug report and a regression test. A module uses only those above
 //! it.
 
+pub(crate) mod excerpts; // how much of a long text or list is shown
 pub(crate) mod oracle; // what is slow or wrong, and its confirmation
 pub(crate) mod reduce; // a large script → a small one that keeps a property
 pub(crate) mod known; // patterns of known defects

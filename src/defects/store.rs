@@ -17,59 +17,68 @@
 //!
 //! No fact names a cause, so a later fact can correct the grouping.
 
-pub(crate) mod analysis;
-mod anonymous;
-mod answers;
-mod avoidance;
-mod candidates;
-mod census;
-mod dispatch;
-mod entry;
-mod event;
-mod examine;
-mod doubts;
-mod grouping;
-pub(crate) mod import;
-pub(crate) mod reuse;
-mod judging;
-mod link;
-mod masking;
-mod pending;
-mod place;
-mod probable_causes;
-mod plan;
-mod probes;
-mod clues;
-mod membership;
-pub(crate) mod session;
-mod seeds;
-mod signature;
-mod simplification;
+// A module uses only those above it.
 mod steps;
+mod signature;
+mod place;
+mod link;
+mod folder;
+mod stored;
+mod suspect;
+mod event;
+mod answers;
+mod entry;
+mod anonymous;
+mod membership;
+mod grouping;
+mod probable_causes;
+mod examine;
 mod state;
-mod task;
+mod hearings;
+mod masking;
+pub(crate) mod import;
 pub(crate) mod views;
+mod judging;
+mod simplification;
+mod seeds;
+mod plan;
+mod task;
+mod pending;
+mod dispatch;
+mod candidates;
+mod clues;
+mod probes;
+pub(crate) mod analysis;
+pub(crate) mod session;
+pub(crate) mod reuse;
+mod doubts;
+mod census;
+mod work;
+mod avoidance;
 
-pub(crate) use answers::{AnswerFact, Owner, Source, Suspect};
 pub(crate) use avoidance::Avoided;
-pub(crate) use candidates::{Candidate, Folder};
 pub(crate) use census::{CountedCause, census};
 pub(crate) use dispatch::Ended;
 pub(crate) use entry::Entry;
+pub(crate) use event::Candidate;
 pub(crate) use event::{
     Dismissal, Event, Explained, Fact, Form, Found, Judgement, LearnedPattern, Origin, Reduced,
-    Setting, Stored,
+    Setting,
 };
 #[cfg(test)]
 pub(crate) use examine::{Depth, Panel, Runs, Work};
 pub(crate) use examine::{Error, Examine};
+pub(crate) use folder::Folder;
+pub(crate) use hearings::Owner;
 pub(crate) use place::Place;
 pub(crate) use plan::{Goal, Plan, Searched};
 pub(crate) use probes::{MOST_PROBES, PROBE, Prober, Probing, Settled};
 pub(crate) use session::{Session, Solvers};
 pub(crate) use signature::{Pairing, Signature};
 pub(crate) use state::Store;
-pub(crate) use steps::Step;
+pub(crate) use steps::{ProbableMembers, Step};
+pub(crate) use stored::Stored;
+pub(crate) use suspect::{AnswerFact, Source, Suspect};
 pub(crate) use task::{Outcome, Task};
 #[cfg(test)]
 pub(crate) use tests::examiner::{Confirm, ScriptedExaminer};

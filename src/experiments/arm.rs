@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::hunts::HuntSettings;
+use super::hunt_settings::HuntSettings;
 use super::triage::TriageSettings;
 use crate::defects::hunt::choices::StrategyName;
 use crate::fuzzing::config::RunOptions;

@@ -127,7 +127,7 @@ impl CoverageRun {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiments::kind::Estimate;
+    use crate::experiments::estimate::Estimate;
 
     #[test]
     fn a_run_is_where_its_files_say() {

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
-use super::hunts::Defect;
+use super::defect::Defect;
 use super::state::{Phase, TaskState};
 use crate::defects::hunt::outcome::{Outcome, names};
 use crate::defects::hunt::size::ScriptSize;

@@ -7,6 +7,7 @@ use std::panic::RefUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use super::estimate::Estimate;
 use super::plan_file::PlanFile;
 use super::tables::{Choice, Tables};
 use super::task::{Jobs, TaskRun};
@@ -88,23 +89,4 @@ pub(crate) trait ExperimentKind: Any + Debug + Send + Sync + RefUnwindSafe {
     /// The tables of the finished runs.
     fn tables(&self, folder: &ExperimentFolder, choice: &Choice)
     -> Result<Tables, ExperimentError>;
-}
-
-/// The CPU seconds of solvers that the phases of a run are expected to take.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Estimate {
-    /// `None` if it is not known.
-    pub(super) search: Option<f64>,
-    /// Whether the search ends by the clock, so that its seconds are elapsed time.
-    pub(super) is_elapsed: bool,
-    /// Of a hunt: the reducer after it.
-    pub(super) measurement: f64,
-    pub(super) triage: f64,
-}
-
-impl Estimate {
-    /// A search whose length is not known counts as much as the measurement.
-    pub(super) fn sum(self) -> f64 {
-        self.search.unwrap_or(self.measurement) + self.measurement + self.triage
-    }
 }

@@ -1,6 +1,9 @@
 //! Many runs side by side: what is compared, the runs on this machine or a cluster, statistics, and
 //! the papers' tables.
 
+mod defect;
+mod estimate;
+pub(crate) mod hunt_settings;
 mod adjustments;
 mod arm;
 pub(crate) mod built_in;
@@ -41,11 +44,13 @@ pub(crate) use census::{Census, CensusSettings};
 pub(crate) use compute::Compute;
 pub(crate) use coverage_run::{CoverageRun, Measured, Progress};
 pub(crate) use coverages::{CoverageConfig, CoverageSettings, Coverages};
+pub(crate) use defect::Defect;
 pub(crate) use discovery::Discovery;
 pub(crate) use error::ExperimentError;
 pub(crate) use folder::{ExperimentFolder, names};
 pub(crate) use hunt_run::{External, HuntRun, Rediscovery};
-pub(crate) use hunts::{Defect, HuntConfig, HuntSettings, Hunts};
+pub(crate) use hunt_settings::{HuntConfig, HuntSettings};
+pub(crate) use hunts::Hunts;
 pub(crate) use measures::RunMeasures;
 pub(crate) use overview::{Overview, Standing};
 pub(crate) use plan::{Plan, Task};

@@ -9,7 +9,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::compute::SEARCHES;
-use super::kind::{Estimate, ExperimentKind};
+use super::estimate::Estimate;
+use super::kind::ExperimentKind;
 use super::plan_file::PlanFile;
 use super::tables::{Choice, Tables};
 use super::task::{Jobs, TaskRun};

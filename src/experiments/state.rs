@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::Serialize;
 
 use super::ExperimentError;
-use super::kind::Estimate;
+use super::estimate::Estimate;
 use super::triage::Triaged;
 use crate::fuzzing::record::format::{GenerationRow, ResultRow};
 use crate::fuzzing::record::{read_clock, read_population, read_summary};

@@ -8,7 +8,8 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::defects::oracle::performance::{Confirmed, RunRow, Verdict};
+use crate::defects::oracle::ledger::RunRow;
+use crate::defects::oracle::performance::{Confirmed, Verdict};
 use crate::defects::reduce::property::Spent;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::candidate::{

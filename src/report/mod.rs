@@ -13,6 +13,7 @@ mod plots;
 mod releases;
 pub(crate) mod series;
 pub(crate) mod study;
+pub(crate) mod triages;
 
 use std::path::{Path, PathBuf};
 
@@ -35,7 +36,7 @@ use plots::Plots;
 use study::Study;
 
 /// What was written, and about what.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub(crate) struct Written {
     pub page: PathBuf,
     /// The LaTeX document, if the report is about an experiment.
@@ -73,6 +74,12 @@ pub(crate) fn write(
     out: &Path,
     view: View<'_>,
 ) -> Result<Written, ReportError> {
+    if let [folder] = folders
+        && let Some(causes) = triages::list_causes(folder)
+    {
+        return write_triages(&causes, out, view.decisions);
+    }
+
     let study = Study::read(folders, view.arms)?;
     let is_running = study
         .runs()
@@ -113,6 +120,18 @@ pub(crate) fn write(
         unfinished: study.runs().filter(|run| !run.is_finished()).count(),
         reloads: view.reloads,
     })
+}
+
+/// A triage has no evaluations, so its page has no plots.
+fn write_triages(
+    causes: &[Vec<triages::Listed>],
+    out: &Path,
+    decisions: &Decisions,
+) -> Result<Written, ReportError> {
+    let (page, plots) = (out.join(REPORT_PAGE), out.join(PLOTS));
+    std::fs::create_dir_all(&plots).map_err(RecordError::write(&plots))?;
+    write_atomically(&page, page::triages::html(causes, decisions).as_bytes())?;
+    Ok(Written { page, plots, ..Written::default() })
 }
 
 /// Writes the heat map of a matrix in `out`, which is made if it does not exist, how many

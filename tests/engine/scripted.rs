@@ -7,8 +7,9 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use super::teacher::Teacher;
+use crate::defects::oracle::ledger::{RunRow, Step};
 use crate::defects::oracle::machine::Machine;
-use crate::defects::oracle::performance::{NotConfirmed, Reason, RunRow, Step, Verdict};
+use crate::defects::oracle::performance::{NotConfirmed, Reason, Verdict};
 use crate::defects::store::{
     Confirm, Dismissal, Entry, Fact, Form, Reduced, ScriptedExaminer, Setting, Work,
 };

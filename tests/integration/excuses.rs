@@ -9,6 +9,8 @@ use crate::support::folder::{Folder, has};
 use crate::support::installed::{cache, solver};
 use crate::support::shell_solver::write_executable;
 
+const SOLVERS: &str = "--target ./new/z3 --reference ./old/z3";
+const DECLARATIONS: &str = "(declare-const s String)(declare-const x Int)";
 const TO_CODE: &str = "(= (str.to_code s) x)";
 const DIV: &str = "(= (div x 3) 5)";
 const HARMLESS: &str = "(= (str.len s) 2)";
@@ -71,9 +73,7 @@ impl Story {
         self.nights.update(|it| it + 1);
         let night = self.nights.get();
         for (number, assertion) in assertions.iter().enumerate() {
-            let script = format!(
-                "(declare-const s String)(declare-const x Int)(assert {assertion})(check-sat)"
-            );
+            let script = format!("{DECLARATIONS}(assert {assertion})(check-sat)");
             self.folder.write(&format!("seeds/{night}/{number}.smt2"), script);
         }
 
@@ -82,7 +82,7 @@ impl Story {
         self.run(
             code,
             &format!(
-                "fuzz --target ./new/z3 --reference ./old/z3 --jobs 1 {search} --known nights \
+                "fuzz {SOLVERS} --jobs 1 {search} --known nights \
                  --fail-on-regression --out nights/{night} {options}"
             ),
         );
@@ -179,6 +179,44 @@ fn a_late_crash_on_a_seed_is_no_pass_until_a_summary_has_reported_it() {
     }
     story.night(1, &[HARMLESS], "");
     story.night(0, &[TO_CODE], "");
+}
+
+#[test]
+fn a_seed_that_the_search_does_not_reach_is_no_pass() {
+    let story = Story::begin();
+    story.build("new", &[("str.to_code", "CRASH")]);
+    story.night(0, &[HARMLESS], "");
+
+    story.folder.write("seeds/1/1.smt2", format!("{DECLARATIONS}(assert {TO_CODE})(check-sat)"));
+    let search = "--generator seeds --seeds seeds/1 --evaluations 1 --jobs 1";
+    story.run(5, &format!("fuzz {SOLVERS} {search} --fail-on-regression --out short"));
+    has(&story.folder.read("short/summary.md"), &["**No pass**", "before 1 seed"]);
+}
+
+#[test]
+fn a_folder_of_triages_has_a_page_whose_numbers_mark_takes() {
+    let story = Story::begin();
+    story.build("new", &[("str.to_code", "CRASH"), ("(div", "UNSAT")]);
+    for (number, assertion) in [(1, TO_CODE), (2, TO_CODE), (10, DIV)] {
+        story.folder.write("query.smt2", format!("{DECLARATIONS}(assert {assertion})(check-sat)"));
+        story.run(0, &format!("triage query.smt2 {SOLVERS} --out triages/{number}"));
+    }
+
+    story.run(0, "mark triages 1 --wont-fix 'it is going away'");
+    story.run(0, "report triages");
+    has(&story.folder.read("mulstringfuzz-decisions.toml"), &["crash", "going away"]);
+    has(&story.folder.read("triages/report/report.html"), &["1, 2", "going away"]);
+}
+
+#[test]
+fn what_a_full_disk_has_left_of_a_first_night_stops_no_later_one() {
+    let story = Story::begin();
+    story.build("new", &[]);
+    for name in ["lock", "format", "log.jsonl", "population/.keep"] {
+        story.folder.write(&format!("nights/0/{name}"), "");
+    }
+
+    story.night(0, &[HARMLESS], "");
 }
 
 #[test]

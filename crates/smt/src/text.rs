@@ -4,6 +4,7 @@
 //! name says whether a file is compressed, and a byte order mark whether it is UTF-16. All else is
 //! UTF-8. So Latin-1's `é` is refused in `(assert (= s "café"))`, but harmless in `; café`.
 
+pub mod spelling;
 mod characters;
 mod compression;
 mod includes;

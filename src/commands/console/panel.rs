@@ -57,7 +57,7 @@ impl RunStatus {
 
     pub(super) fn note_generation(&mut self, row: &GenerationRow) {
         self.mean_t_score = Some(row.mean_t_score);
-        self.lines.push_back(row.total_lines);
+        self.lines.push_back(row.total_lines.unwrap_or(0));
         if self.lines.len() > RECENT + 1 {
             self.lines.pop_front();
         }

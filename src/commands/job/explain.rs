@@ -13,7 +13,7 @@ use super::users_script::Reader;
 use crate::defects::explain::explainer::{Explainer, Observed};
 use crate::defects::explain::variants::{self, Variant};
 use crate::defects::explain::{Advice, Contrast, FLAME_GRAPH, Location, Query, Sampler, WhereTime};
-use crate::defects::oracle::all_commands::with_only;
+use crate::defects::oracle::commands::with_only;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;

@@ -22,6 +22,7 @@ use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, detect, parse_lenient};
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::signature::load_theory;
+use msf_smt::text::spelling::check_spelling;
 use msf_smt::text::{self, Syntax, log};
 use msf_support::note;
 use msf_support::number::counted;
@@ -144,6 +145,7 @@ pub(crate) fn read_script(file: &Path) -> anyhow::Result<(Script, u64)> {
 /// The script that a file's text is, without the commands that only print.
 pub(crate) fn parsed(file: &Path, text: &str) -> anyhow::Result<Script> {
     let mut script = text::parse_file(file, text, dialect_in_run(file, text))?;
+    check_spelling(file, text, &script)?;
 
     // A solver that has no model to print would seem to refuse the script.
     remove_printing(&mut script);

@@ -12,6 +12,7 @@ use crate::defects::decisions::{Decision, Decisions, Original};
 use crate::defects::results::{PathKind, name_of, parts_at};
 use crate::report::history::History;
 use crate::report::study::Study;
+use crate::report::triages;
 use msf_support::number::counted;
 use msf_support::storage::RunDirectory;
 
@@ -136,6 +137,9 @@ fn find_defect(path: &Path, number: Option<&str>) -> anyhow::Result<PathBuf> {
         number.parse().with_context(|| format!("{number} is no defect's number"))?;
 
     let found = match PathKind::of(path) {
+        PathKind::Folder if let Some(causes) = triages::list_causes(path) => {
+            number.checked_sub(1).and_then(|it| Some(causes.get(it)?[0].folder.clone()))
+        }
         PathKind::Folder => {
             let study = Study::read_defects(path)?;
             ensure!(

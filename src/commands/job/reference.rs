@@ -6,11 +6,11 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::all_commands::stuck_query;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::judge::thresholds::SHORTEST_RUN;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::defects::oracle::queries::stuck_query;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;

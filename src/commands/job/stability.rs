@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::matrix::{MatrixRequest, Prepared, prepared};
 use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::all_commands::{computes, with_only};
+use crate::defects::oracle::commands::{computes, with_only};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use crate::defects::oracle::queries::NO_QUERY;
 use crate::defects::oracle::references::as_read;

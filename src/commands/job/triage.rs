@@ -29,11 +29,11 @@ use crate::defects::hunt::outcome::Outcome;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::reports::{DefectReport, Reason, Stopped};
 use crate::defects::store::import::Scope;
-use crate::defects::store::reuse::{Inputs, ProbableMembers};
+use crate::defects::store::reuse::Inputs;
 use crate::defects::store::views::{self, CLUSTERS, HuntFolder, List, RunFolders};
 use crate::defects::store::{
-    CountedCause, Dismissal, Ended, Examine, Goal, Plan, Session, Step, Store, Suspect, census,
-    import,
+    CountedCause, Dismissal, Ended, Examine, Goal, Plan, ProbableMembers, Session, Step, Store,
+    Suspect, census, import,
 };
 use crate::experiments::ExperimentFolder;
 use crate::fuzzing::config::RunConfig;

@@ -9,9 +9,8 @@ use anyhow::ensure;
 use super::input::{dialect_in_run, with_query};
 use super::solvers::provided;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::all_commands::{
-    AllCommands, asks_anything, computes, further_commands, with_only,
-};
+use crate::defects::oracle::all_commands::AllCommands;
+use crate::defects::oracle::commands::{asks_anything, computes, further_commands, with_only};
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::model::{children, remove_idle_printing};
 use crate::defects::oracle::omissions::{describe_idle_printing, describe_queries_after_exit};
@@ -21,6 +20,7 @@ use msf_smt::smtlib::parser::{ParseOptions, parse_keeping};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
 use msf_smt::text::log::place_in_file;
+use msf_smt::text::spelling::check_spelling;
 use msf_solvers::evaluate::written::with_needed_logic;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::Solver;
@@ -81,6 +81,7 @@ impl<'a> Reader<'a> {
         let options = ParseOptions { dialect: dialect_in_run(file, text) };
         let (mut script, unchecked) =
             parse_keeping(text, &file.display().to_string(), options).map_err(place_in_file)?;
+        check_spelling(file, text, &script)?;
 
         let omissions = [describe_queries_after_exit(text), describe_idle_printing(&script)];
         let omissions = omissions.into_iter().flatten().collect();

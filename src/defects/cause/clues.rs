@@ -94,7 +94,7 @@ pub(crate) enum Clue {
     Place,
     Theory,
     Operators,
-    /// They share an operator, and are stuck in the same code.
+    /// Some operators are shared. That counts if both are stuck in the same code.
     SharedCode,
     Stacks,
 }
@@ -178,10 +178,10 @@ impl Clue {
             Clue::Place => Agreement::between(cause.function, failure.function)
                 .or(Agreement::between(cause.signal, failure.signal)),
             Clue::Theory => compare_theories(cause, failure),
-            Clue::Operators => compare_operators(cause, failure),
-            Clue::SharedCode => (compare_operators(cause, failure)? == Agreement::Near
-                && compare_stacks(cause, failure)? == Agreement::Equal)
-                .then_some(Agreement::Wider),
+            Clue::Operators => {
+                compare_operators(cause, failure).filter(|&it| it != Agreement::Near)
+            }
+            Clue::SharedCode => compare_shared_code(cause, failure),
             Clue::Stacks => compare_stacks(cause, failure),
         }
     }
@@ -360,6 +360,12 @@ fn compare_overlap(cause: &Operators, failure: &Operators, stacks: Option<Agreem
 
     let is_elsewhere = adds_function && stacks == Some(Agreement::Different);
     if cause.is_subset(failure) && !is_elsewhere { Agreement::Wider } else { Agreement::Near }
+}
+
+fn compare_shared_code(cause: &Clues<'_>, failure: &Clues<'_>) -> Option<Agreement> {
+    let shared = compare_operators(cause, failure).filter(|&it| it == Agreement::Near)?;
+    let are_alike = compare_stacks(cause, failure) == Some(Agreement::Equal);
+    Some(if are_alike { Agreement::Wider } else { shared })
 }
 
 fn list_needed<'a>(clues: &'a Clues<'_>, ignores_holders: bool) -> Option<Cow<'a, Operators>> {

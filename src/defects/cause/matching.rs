@@ -70,11 +70,12 @@ fn decides(clue: Clue, agreement: Agreement) -> bool {
 
     match clue {
         // One cause has many of these.
-        Clue::Original | Clue::Shape | Clue::Cure | Clue::SufficientRewrite => !differs,
+        Clue::Original | Clue::Shape | Clue::Cure | Clue::SufficientRewrite | Clue::Operators => {
+            !differs
+        }
         // Many causes have one of these.
         Clue::Kind | Clue::Release | Clue::Manner | Clue::Commands | Clue::Place => differs,
         Clue::Workaround | Clue::Stacks => false,
-        Clue::Operators => agreement != Agreement::Near,
         Clue::Commit
         | Clue::ChangedFunction
         | Clue::Message

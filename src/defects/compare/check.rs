@@ -9,8 +9,9 @@ use serde::{Deserialize, Serialize};
 use super::run::Run;
 use super::verdict::{Outcome, Pair, Verdict};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::all_commands::with_only;
 use crate::defects::oracle::caveats::Caveat;
+use crate::defects::oracle::commands::with_only;
+use crate::defects::oracle::each_query::MOST_ASKED_AGAIN;
 use crate::defects::oracle::model::{has_option_of_meaning, lists_optima, without_own_options};
 use crate::defects::oracle::optima::{Optimum, ask_for_better, list_other_optima};
 use crate::defects::oracle::prover::Prover;
@@ -22,9 +23,6 @@ use crate::defects::oracle::worth::ModelVerdict;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
-
-/// Answers to one script that are checked. A verifier's log may win hundreds.
-const MOST_CHECKED: usize = 8;
 
 type Result<T> = std::result::Result<T, OracleError>;
 
@@ -123,7 +121,7 @@ impl Checker<'_> {
         let missing: Vec<usize> = runs.get(solver.other()).list_missing(run).collect();
 
         let mut checks = Vec::new();
-        for &number in missing.iter().take(MOST_CHECKED) {
+        for &number in missing.iter().take(MOST_ASKED_AGAIN) {
             let mut query = alone(&queries, number);
             query.commands.retain(|it| !it.is_optimised());
             let answer = if run.says_sat(number) { Answer::Sat } else { Answer::Unsat };
@@ -137,8 +135,8 @@ impl Checker<'_> {
             checks.push(Check { solver, result, reason });
         }
 
-        if missing.len() > MOST_CHECKED {
-            let reason = format!("only {MOST_CHECKED} of the answers of {name} are checked");
+        if missing.len() > MOST_ASKED_AGAIN {
+            let reason = format!("only {MOST_ASKED_AGAIN} of the answers of {name} are checked");
             checks.push(Check { solver, result: Trust::Unverified, reason });
         }
         Ok(match solver {
@@ -187,7 +185,7 @@ impl Checker<'_> {
     /// Only the first difference can excuse the target, because the later ones may follow from it.
     fn check_optima(&self, script: &Script, runs: &Pair<Run>) -> Result<Option<Check>> {
         let differences = || list_other_optima(&runs.target.optima, &runs.reference.optima);
-        let of_target = differences().take(MOST_CHECKED).map(|[own, _]| (Role::Target, own));
+        let of_target = differences().take(MOST_ASKED_AGAIN).map(|[own, _]| (Role::Target, own));
         let of_reference = differences().take(1).map(|[_, own]| (Role::Reference, own));
 
         for (solver, claimed) in of_target.chain(of_reference) {

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use super::summary::{Change, Compared, Cure, OptionEffect, Row};
 use super::verdict::{Pair, Verdict};
+use crate::defects::excerpts::{MOST_IN_LINE, MOST_QUOTED};
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
 use crate::defects::reports::names::{with_short_names, without_paths};
@@ -13,11 +14,6 @@ use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, cell, code, plain, plain_cell};
 use msf_support::number::counted;
 use msf_support::text::shortened;
-
-/// Characters of an example in a table.
-const MOST_OF_EXAMPLE: usize = 90;
-/// Characters of a message in a table.
-const MOST_OF_MESSAGE: usize = 240;
 
 /// Who reads a text.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -47,7 +43,7 @@ fn as_code_cell(text: &str, most: usize) -> String {
 fn as_message_cell(message: &str, reader: Reader) -> String {
     let is_quote = |at: &usize| reader == Reader::Others && !message[*at..].starts_with(": :");
     let quoted = message.find(": ").filter(is_quote);
-    as_code_cell(&message[..quoted.unwrap_or(message.len())], MOST_OF_MESSAGE)
+    as_code_cell(&message[..quoted.unwrap_or(message.len())], MOST_QUOTED)
 }
 
 impl Compared {
@@ -172,8 +168,9 @@ impl Compared {
 
         let is_listed = |it: &Verdict| *it != Verdict::Same && !it.is_suspect();
         for verdict in Verdict::ALL.into_iter().filter(is_listed) {
-            let rows: Vec<&Row> =
-                self.queries.iter().filter(|row| row.outcome.verdict == verdict).collect();
+            let is_further =
+                |row: &&Row| row.outcome.verdict == verdict && !row.is_open_regression();
+            let rows: Vec<&Row> = self.queries.iter().filter(is_further).collect();
             if !rows.is_empty() {
                 let _ = writeln!(out, "\n<details><summary>{} {verdict}</summary>", rows.len());
                 let _ = write_rows(&mut out, &rows, Reader::Others);
@@ -237,8 +234,7 @@ impl Compared {
             writeln!(out, "\n{}", self.describe_option(effect))?;
         }
 
-        let is_open = |row: &&Row| row.change.is_none() && !row.outcome.verdict.is_suspect();
-        let open: Vec<&Row> = self.new_regressions().filter(is_open).collect();
+        let open: Vec<&Row> = self.queries.iter().filter(|it| it.is_open_regression()).collect();
         if !open.is_empty() {
             let is_first = self.changes.is_empty() && suspects.is_empty();
             let noun = if is_first { "regression" } else { "other regression" };
@@ -309,6 +305,16 @@ impl Compared {
     }
 }
 
+impl Row {
+    /// Whether it is new, and neither has a cause nor stands among the wrong results.
+    fn is_open_regression(&self) -> bool {
+        self.regression
+            && !self.known
+            && self.change.is_none()
+            && !self.outcome.verdict.is_suspect()
+    }
+}
+
 impl Change {
     /// The cause with what is doubtful about it, as Markdown.
     pub(crate) fn describe(&self) -> String {
@@ -327,7 +333,7 @@ fn write_changes(out: &mut String, changes: &[Change], reader: Reader) -> fmt::R
         .left("cause", |it| cell(&it.describe()))
         .left("reduced example", |it| {
             let example = if reader == Reader::User { &it.example } else { &it.public_example };
-            as_code_cell(&assertions_in_brief(example), MOST_OF_EXAMPLE)
+            as_code_cell(&assertions_in_brief(example), MOST_IN_LINE)
         });
     writeln!(out, "\n## {}\n", counted(changes.len(), "cause"))?;
 

@@ -8,15 +8,13 @@ use serde::{Deserialize, Serialize};
 use super::quantifiers::Instantiations;
 use super::query_times::QueryTimes;
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::judge::thresholds::NOISE_SECONDS;
 use crate::defects::oracle::judge::{Judge, Run};
 use crate::defects::oracle::prover::InstalledProver;
 use crate::defects::reduce::property::Meter;
 use msf_smt::smtlib::script::Script;
 use msf_smt::text::log::Position;
 use msf_solvers::evaluate::evaluation::Timed;
-
-/// Of a shorter run, much is the solver's start.
-const LEAST_SECONDS: f64 = 0.1;
 
 /// A user's slow script, and how it is run.
 pub(crate) struct Query<'a> {
@@ -40,7 +38,7 @@ impl Query<'_> {
     }
 
     pub(super) fn takes_time(&self) -> Result<bool, OracleError> {
-        Ok(self.run_unchanged()?.seconds() >= LEAST_SECONDS)
+        Ok(self.run_unchanged()?.seconds() >= NOISE_SECONDS)
     }
 
     /// `None` if the run says nothing about the time that the changed script needs.
@@ -52,7 +50,7 @@ impl Query<'_> {
             return Ok(None);
         }
 
-        let saves_time = has_ended && before.seconds() >= LEAST_SECONDS.max(2.0 * run.seconds());
+        let saves_time = has_ended && before.seconds() >= NOISE_SECONDS.max(2.0 * run.seconds());
         let helps = saves_time || (run.is_solved() && !before.is_solved());
         Ok(Some(Trial { timed: run.timed, helps }))
     }

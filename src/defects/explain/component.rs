@@ -6,13 +6,11 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::stacks::{Stacks, theory_of};
+use super::stacks::{self, Stacks, theory_of};
 use msf_support::markdown::code;
 
 /// A theory solver with less than this share of the samples is not where the solver is stuck.
 const LEAST_SHARE: f64 = 0.2;
-/// A procedure that keeps the arithmetic solver busy may itself have only this share.
-const LEAST_SHARE_OF_CALLER: f64 = 0.03;
 /// Parts of the names of the functions that instantiate quantifiers.
 const QUANTIFIERS: &[&str] =
     &["qm_plugin::check_model", "model_checker::", "qi_queue::", "QuantifiersEngine::check"];
@@ -66,7 +64,7 @@ impl Component {
         };
         let caller = CALLERS_OF_ARITHMETIC
             .into_iter()
-            .find(|(_, parts)| share(parts) >= LEAST_SHARE_OF_CALLER);
+            .find(|(_, parts)| share(parts) >= stacks::LEAST_SHARE);
         caller.map_or(Component::Arithmetic, |(component, _)| component)
     }
 

@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use super::stacks::Stacks;
 use super::{Location, Sampler};
+use crate::defects::excerpts::{MOST_IN_LINE, MOST_LISTED};
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
 use msf_smt::smtlib::canonical::canonical_hash;
@@ -17,11 +18,6 @@ use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::markdown::{Table, cell, code};
 use msf_support::text::shortened;
-
-/// Commands of each script, and functions of each hot path, that are listed.
-const MOST_LISTED: usize = 6;
-/// Characters of a command or a term that are shown.
-pub(super) const MOST_SHOWN: usize = 100;
 
 /// The fields are the keys of `against` in the JSON of `explain`.
 #[derive(Debug, Serialize)]
@@ -90,7 +86,7 @@ impl Contrast {
                 continue;
             }
             let shown: Vec<String> =
-                lines.iter().map(|line| code(&shortened(line, MOST_SHOWN))).collect();
+                lines.iter().map(|line| code(&shortened(line, MOST_IN_LINE))).collect();
             writeln!(out, "Only the {side} script has {}.\n", shown.join(", "))?;
         }
         if self.functions.is_empty() {

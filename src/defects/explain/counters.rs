@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::all_commands::with_only;
+use crate::defects::oracle::commands::with_only;
 use crate::defects::reduce::property::Meter;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::written::text_for;
@@ -20,7 +21,6 @@ use msf_support::order::Order;
 pub(super) const LIMITS: [u64; 2] = [50, 200];
 /// CPU time after which a solver that ignores its own limit is stopped.
 pub(super) const PATIENCE: Duration = Duration::from_secs(1);
-const MOST_LISTED: usize = 12;
 /// Parts of the names of counters that grow whatever is slow.
 const GENERIC: [&str; 6] = ["alloc", "rlimit", "resource::", "memory", "::ee::", "cvc5::"];
 

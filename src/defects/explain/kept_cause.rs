@@ -3,8 +3,7 @@
 
 use std::time::Duration;
 
-use super::location::LEAST_SAMPLES;
-use super::stacks::Stacks;
+use super::stacks::{LEAST_SAMPLES, Stacks};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::failing;
 use crate::defects::oracle::judge::Judge;

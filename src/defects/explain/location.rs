@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 use super::advice::Advice;
 use super::counters::{self, Counter, Counters};
 use super::sampler::Sampler;
-use super::stacks::Stacks;
+use super::stacks::{LEAST_SAMPLES, Stacks};
+use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
 use msf_smt::smtlib::script::Script;
@@ -20,10 +21,6 @@ use msf_support::markdown::{Table, cell, code, plain, plain_cell};
 
 /// The flame graph, beside a report.
 pub(crate) const FLAME_GRAPH: &str = "flamegraph.svg";
-/// The innermost functions of the hot path that a report lists.
-const MOST_LISTED: usize = 10;
-/// With fewer samples the solver has hardly started, and loops nowhere.
-pub(super) const LEAST_SAMPLES: u64 = 40;
 /// Two shares of a few hundred samples differ by less than this by chance.
 const LEAST_LEAD: f64 = 0.1;
 

@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::advice::{Query, Trial};
-use super::contrast::MOST_SHOWN;
 use super::quantifier_names::{OURS, find_lines, with_names};
 use super::triggers::{Usage, trace};
+use crate::defects::excerpts::{MOST_IN_LINE, MOST_LISTED};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
 use msf_smt::smtlib::dialect::Dialect;
@@ -24,7 +24,6 @@ use msf_support::number::grouped;
 use msf_support::order::Order;
 use msf_support::text::shortened;
 
-const MOST_LISTED: usize = 10;
 /// The script is tried without each of so many, and each names so many that it triggers.
 const FEW: usize = 3;
 /// A quantifier is listed if the slow script has so many times its instances, and at least the
@@ -87,7 +86,7 @@ impl Instantiations {
         let show = |name: &String| match terms.get(name).filter(|_| name.starts_with(OURS)) {
             Some(&term) => {
                 let text = print_term(&script.terms, term, Dialect::SmtLib26).unwrap_or_default();
-                shortened(&text, MOST_SHOWN)
+                shortened(&text, MOST_IN_LINE)
             }
             None => name.clone(),
         };

@@ -6,7 +6,9 @@ use std::time::Instant;
 use serde::{Deserialize, Serialize};
 
 use super::advice::{Query, Trial};
+use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::judge::thresholds::STAYS_SLOWER_FACTOR;
 use crate::defects::oracle::queries::alone;
 use msf_solvers::evaluate::written::text_for;
 use msf_solvers::solver::answer::Answer;
@@ -15,10 +17,6 @@ use msf_solvers::solver::process::Limits;
 use msf_support::markdown::Table;
 use msf_support::order::Order;
 
-/// A table lists so many, the slowest ones.
-const MOST_LISTED: usize = 10;
-/// Later queries get slower if the median of the last third is so many times that of the first.
-const SLOWER_FACTOR: f64 = 2.0;
 /// Shorter times are noise.
 const LEAST_SECONDS: f64 = 0.005;
 
@@ -95,7 +93,7 @@ impl QueryTimes {
             sorted.order_by(f64::total_cmp);
             sorted[third / 2]
         });
-        Some(if last >= SLOWER_FACTOR * first.max(LEAST_SECONDS) {
+        Some(if last >= STAYS_SLOWER_FACTOR * first.max(LEAST_SECONDS) {
             format!(" Later queries get slower, from {first:.3} s to {last:.3} s each.")
         } else {
             " Later queries do not get slower.".to_owned()

@@ -24,12 +24,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use crate::defects::excerpts::MOST_LISTED;
 use msf_solvers::coverage::{LineCounts, LineSlot, SourceFunction};
 use msf_support::order::Order;
 
-/// Functions and lines that are listed, and generic functions.
-const LISTED: usize = 10;
-const LISTED_GENERIC: usize = 5;
 /// Folders of code for everybody.
 const GENERIC_FOLDERS: [&str; 2] = ["util", "utils"];
 
@@ -135,7 +133,7 @@ impl Ranking {
         };
         lines.retain(|(growth, ..)| *growth > 0);
         lines.order_by_key(|(growth, slot, ..)| (std::cmp::Reverse(*growth), *slot));
-        lines.truncate(LISTED);
+        lines.truncate(MOST_LISTED);
         let line = |(growth, slot, function, (slow, fast)): (
             u64,
             LineSlot,
@@ -148,8 +146,8 @@ impl Ranking {
             HotLine { file, line, function, slow, fast, ratio, share: share(growth) }
         };
         Ranking {
-            functions: listed(own, LISTED),
-            generic: listed(generic, LISTED_GENERIC),
+            functions: listed(own, MOST_LISTED),
+            generic: listed(generic, MOST_LISTED / 2),
             lines: lines.into_iter().map(line).collect(),
             generic_share: total_generic as f64 / (total as f64).max(1.0),
         }

@@ -25,7 +25,7 @@ use msf_solvers::solver::process::{Interrupt, Limits, STACK_SAMPLER, is_sanitize
 /// The numbers under which the solver finds the file of samples and the library.
 const SAMPLES_DESCRIPTOR: RawFd = 197;
 const LIBRARY_DESCRIPTOR: RawFd = 199;
-const MOST_BYTES: u64 = 64 << 20;
+pub(super) const MOST_BYTES: u64 = 64 << 20;
 
 /// Samples stacks. It reads the symbols of each file once.
 #[derive(Debug, Default)]

@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+/// With fewer samples, shares are mostly chance.
+pub(crate) const LEAST_SAMPLES: u64 = 30;
 /// The hot path ends where no callee has this share of all samples.
-const HOT: f64 = 0.1;
+pub(crate) const HOT: f64 = 0.1;
 /// The looping function has this share, unless no function below the search loop has.
 const LOOPING: f64 = 0.25;
 /// A function with this share is on nearly every stack.
@@ -25,7 +27,7 @@ const SEARCH_LOOP: [&str; 8] = [
 const INSTANTIATION: &str = "smt::qi_queue";
 /// Functions below this share are left out of a comparison: a few hundred samples do not measure
 /// them.
-const LEAST_SHARE: f64 = 0.03;
+pub(super) const LEAST_SHARE: f64 = 0.03;
 
 /// The share of all samples in which each function is on the stack, in per cent.
 pub(crate) type Shares = BTreeMap<String, u8>;

@@ -20,14 +20,12 @@ use std::time::Duration;
 use nix::sys::memfd::{MFdFlags, memfd_create};
 use rustc_hash::FxHashMap;
 
+use super::sampler::MOST_BYTES;
 use crate::defects::oracle::OracleError;
 use crate::defects::reduce::property::Meter;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::{RunOptions, Solver};
 use msf_solvers::solver::process::{Interrupt, Limits, ProcessError};
-
-/// The run ends at this length of its trace, which holds some 50,000 instances.
-const MOST_BYTES: u64 = 64 << 20;
 
 /// What became of one quantifier.
 #[derive(Debug, Default, PartialEq)]

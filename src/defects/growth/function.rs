@@ -5,11 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::explain::stacks::{Stacks, is_generic};
+use crate::defects::explain::stacks::{LEAST_SAMPLES, Stacks, is_generic};
 use msf_support::order::Order;
 
-/// With fewer samples, shares are mostly chance.
-const LEAST_SAMPLES: u64 = 30;
 /// The function has this share of a slow run.
 const MOST: f64 = 0.5;
 /// In a second run it still has this share. With one share for both, noise would split defects.

@@ -10,15 +10,15 @@ use super::function::Function;
 use super::law::Law;
 use super::series::{Demand, Point, Series};
 use super::timer::{SizedScript, Timer};
+use crate::defects::oracle::judge::thresholds::allow_for_noise;
 use crate::defects::oracle::role::Role;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::Template;
 
-/// A sampled run gets this many CPU seconds, or so many times the reference's. The part that grows
+/// A sampled run gets this many CPU seconds, or more than the reference may take. The part that grows
 /// then has most of it.
 const SHORTEST_SAMPLE: f64 = 0.15;
-const SAMPLE_FACTOR: f64 = 3.0;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Growing {
@@ -66,7 +66,7 @@ impl Growing {
 
     /// CPU seconds that the target uses up on the script, mostly in its function.
     pub(super) fn sample_limit(&self) -> f64 {
-        SHORTEST_SAMPLE.max(SAMPLE_FACTOR * self.reference_seconds)
+        SHORTEST_SAMPLE.max(allow_for_noise(self.reference_seconds).as_secs_f64())
     }
 
     /// The same for a report, in which the solver's start must not count.

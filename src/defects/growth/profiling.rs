@@ -10,9 +10,11 @@ use super::growing::Growing;
 use super::law::Law;
 use super::series::{Point, Series};
 use super::timer::{SizedScript, SolverTimer, Timer};
+use crate::defects::explain::LONGEST_SAMPLE;
 use crate::defects::explain::explainer::Explainer;
 use crate::defects::explain::profile::Profile;
 use crate::defects::explain::stacks::Stacks;
+use crate::defects::oracle::judge::thresholds::NOISE_SECONDS;
 use msf_smt::template::Template;
 
 /// The larger size is the first with so many instructions, which take about so many seconds beyond
@@ -24,9 +26,6 @@ const MOST_COST: u64 = 500_000_000;
 /// The start of an unoptimised build alone can have the least cost.
 const MOST_DESCENTS: usize = 3;
 const MOST_ASCENTS: usize = 8;
-/// A shorter run gives too few samples, and a longer one no better ones.
-const SHORTEST_SAMPLE: f64 = 0.1;
-const LONGEST_SAMPLE: f64 = 1.0;
 
 impl Growing {
     /// Finds the chain of a timed template. A hard problem has no loop to fix, so it gets none.
@@ -60,9 +59,10 @@ impl Profiling<'_> {
     fn find_chain(&self) -> Result<Option<Chain>> {
         // The whole run counts, because the beginning of a large script is all parsing.
         let points = &self.series.points;
-        let is_slow = |it: &Point| it.target.solved && it.target.seconds >= SHORTEST_SAMPLE;
-        let fitting =
-            points.iter().rposition(|it| is_slow(it) && it.target.seconds <= LONGEST_SAMPLE);
+        let is_slow = |it: &Point| it.target.solved && it.target.seconds >= NOISE_SECONDS;
+        let fitting = points
+            .iter()
+            .rposition(|it| is_slow(it) && it.target.seconds <= LONGEST_SAMPLE.as_secs_f64());
         let slowest = fitting.or(points.iter().position(is_slow)).filter(|_| !self.jumps());
         let slowest = slowest.or_else(|| points.iter().position(|it| it.target.ran_out));
         let Some([.., smaller, larger]) = slowest.map(|it| &points[..=it]) else { return Ok(None) };
@@ -71,7 +71,7 @@ impl Profiling<'_> {
         // A far larger size never gets beyond it.
         let is_exponential = matches!(self.series.law, Law::Exponential { .. });
         let slow = if is_exponential {
-            self.timer.sample(self.at(2 * larger.size), 3.0 * SHORTEST_SAMPLE)?.1
+            self.timer.sample(self.at(2 * larger.size), 3.0 * NOISE_SECONDS)?.1
         } else {
             self.sample(larger)?
         };
@@ -98,7 +98,7 @@ impl Profiling<'_> {
 
     fn sample(&self, point: &Point) -> Result<Stacks> {
         let room = if point.target.solved { 2.0 } else { 0.5 };
-        let limit = SHORTEST_SAMPLE.max(room * point.target.seconds);
+        let limit = NOISE_SECONDS.max(room * point.target.seconds);
         Ok(self.timer.sample(self.at(point.size), limit)?.1)
     }
 

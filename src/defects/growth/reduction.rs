@@ -5,14 +5,13 @@ use super::function::Function;
 use super::growing::Growing;
 use super::recognition::is_quick_when_small;
 use super::series::Demand;
-use super::timer::{SizedScript, Timer};
+use super::timer::{NOTICEABLE, SizedScript, Timer};
 use crate::defects::oracle::role::Role;
 use msf_smt::template::Template;
 
-/// On a simpler template, the reference may take so many times its first time, and so many further
-/// seconds. With more, a reduction ends at a template that grows for both solvers.
+/// On a simpler template, the reference may take so many times its first time, and what is not
+/// noticeable. With more, a reduction ends at a template that grows for both solvers.
 const REFERENCE_FACTOR: f64 = 1.5;
-const REFERENCE_NOISE: f64 = 0.01;
 
 impl Growing {
     /// A reduction has only short runs, so if its result shows no defect, a template that was timed
@@ -38,7 +37,7 @@ impl Growing {
     /// The simplest template that was found before `is_over`, at the same size.
     pub(super) fn reduce(&self, timer: &dyn Timer, is_over: &dyn Fn() -> bool) -> Result<Growing> {
         let first = timer.time(Role::Reference, self.sized(), self.sample_limit() / 2.0)?;
-        let reference_limit = REFERENCE_FACTOR * first.seconds + REFERENCE_NOISE;
+        let reference_limit = REFERENCE_FACTOR * first.seconds + NOTICEABLE;
 
         let mut best = self.clone();
         // An edit that has failed mostly fails again after other edits, so each is tried once.

@@ -5,24 +5,22 @@ use std::cell::RefCell;
 use super::Result;
 use super::function::Function;
 use super::growing::Growing;
-use super::timer::{Measured, SizedScript, Timer};
+use super::timer::{Measured, NOTICEABLE, SizedScript, Timer};
 use crate::defects::explain::stacks::Stacks;
+use crate::defects::oracle::judge::thresholds::{SHORTEST_LIMIT, TRIAL_FACTOR};
 use crate::defects::oracle::role::Role;
 use msf_smt::template::{MOST_BYTES, Measure, Template};
 
 const FIRST_SIZE: u32 = 6;
 /// CPU seconds of a run at the first size. A script that is slow there needs no template.
 const FIRST_LIMIT: f64 = 0.1;
-/// CPU seconds beyond those of the first size from which a time says something.
-const NOTICEABLE: f64 = 0.01;
 /// So many seconds are added to each time, so that noise makes no ratio.
 const NOISE: f64 = 0.002;
 /// The target gets only so many of those seconds until the reference has answered. Most scripts
 /// that turn hard at once do so for both solvers.
 const FIRST_WORK: f64 = 0.04;
-/// The target is slow if it takes so many seconds, and so many times the reference's.
+/// The target is slow if it takes so many seconds, and longer than a trial gets.
 const SLOW_SECONDS: f64 = 0.2;
-const SLOW_RATIO: f64 = 4.0;
 /// It must take so many times that if it has turned slow at once, because no trend supports it.
 const SUDDEN: f64 = 1.5;
 /// A reference that takes longer leaves no room for a confirmation.
@@ -35,8 +33,6 @@ const ROOM_LIMIT: f64 = 0.5;
 const LEAST_RISE: f64 = 1.25;
 /// A recursion of this depth overflows a stack of 8 MB if each level takes 256 bytes.
 const OVERFLOW_DEPTH: u32 = 32_768;
-/// CPU seconds of the run at that depth.
-const OVERFLOW_LIMIT: f64 = 0.25;
 
 /// How long the size goes on doubling.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -92,7 +88,7 @@ impl Look {
 }
 
 fn slow_from(reference: &Measured) -> f64 {
-    SLOW_SECONDS.max(SLOW_RATIO * reference.seconds)
+    SLOW_SECONDS.max(TRIAL_FACTOR * reference.seconds)
 }
 
 pub(crate) fn screen(
@@ -164,8 +160,8 @@ impl Climb<'_> {
         let expected = run.seconds * f64::from(OVERFLOW_DEPTH) / f64::from(size);
 
         let is_deeper = self.template.measure() == Measure::Depth && size < OVERFLOW_DEPTH;
-        if is_deeper && expected <= 2.0 * OVERFLOW_LIMIT {
-            self.timer.time(Role::Target, self.at(OVERFLOW_DEPTH), OVERFLOW_LIMIT)?;
+        if is_deeper && expected <= 2.0 * SHORTEST_LIMIT.as_secs_f64() {
+            self.timer.time(Role::Target, self.at(OVERFLOW_DEPTH), SHORTEST_LIMIT.as_secs_f64())?;
         }
         Ok(())
     }
@@ -205,7 +201,8 @@ impl Climb<'_> {
             }
 
             // A time that has only kept up with the size must be far above the reference's.
-            let lead = if target.ran_out || work > linear { LEAST_RISE } else { SLOW_RATIO / 2.0 };
+            let lead =
+                if target.ran_out || work > linear { LEAST_RISE } else { TRIAL_FACTOR / 2.0 };
             let limit = if self.is_patient() { LONGEST_REFERENCE } else { target.seconds / lead };
             let reference = self.timer.time(Role::Reference, self.at(size), limit)?;
 

@@ -21,6 +21,9 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::{RunOptions, Solver};
 use msf_solvers::solver::process::{Interrupt, Limits};
 
+/// CPU seconds beyond those of the first size from which a time says something.
+pub(super) const NOTICEABLE: f64 = 0.01;
+
 /// One solver's run on one size.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Measured {

@@ -1,24 +1,21 @@
 //! Which tests can go into Z3's or cvc5's regression suite, and with which answers.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use super::suite_test::without_tactics;
 use super::test::Test;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::each_query::{AnswerCheck, plain_query};
+use crate::defects::oracle::each_query::AnswerCheck;
+use crate::defects::oracle::judge::thresholds::SHORTEST_LIMIT;
 use crate::defects::oracle::model::lists_optima;
 use crate::defects::oracle::prover::{Prover, Question};
-use crate::defects::oracle::queries::has_warm_up;
+use crate::defects::oracle::queries::{has_warm_up, plain_query};
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::ModelVerdict;
 use msf_smt::anonymous::Renaming;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::Profiles;
-
-/// CPU time in which a solver reads a test.
-const READING: Duration = Duration::from_millis(250);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub(crate) enum Format {
@@ -101,7 +98,7 @@ impl Test {
         }
 
         let script = without_tactics(&self.queries_alone());
-        let question = Question::new(&script, READING);
+        let question = Question::new(&script, SHORTEST_LIMIT);
         Ok(own.ask(&question, interrupt)?.timed.answer.is_refusal())
     }
 }

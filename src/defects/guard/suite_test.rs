@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use super::export::Format;
+use crate::defects::excerpts::MOST_IN_LINE;
 use crate::defects::oracle::OracleError;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::printer::{PrintError, PrintOptions, print};
@@ -18,8 +19,6 @@ use msf_support::text::shortened;
 
 /// CPU seconds of each run. A suite waits for minutes.
 pub(super) const PATIENCE_SECONDS: f64 = 10.0;
-/// Characters of a solver's output that a message shows.
-const MOST_SHOWN: usize = 100;
 
 /// A further run that cvc5's `run_regression.py` makes of a test by default.
 struct Tester {
@@ -205,7 +204,7 @@ impl SuiteTest {
         let mut expected = self.expected.lines();
         let unexpected = output.lines().find(|line| expected.next() != Some(line));
         match unexpected.or(errors.lines().next()) {
-            Some(line) => Some(format!("it prints `{}`", shortened(line, MOST_SHOWN))),
+            Some(line) => Some(format!("it prints `{}`", shortened(line, MOST_IN_LINE))),
             None if expected.next().is_none() && run.succeeded() => None,
             None => Some(format!("it ends in {answer}")),
         }

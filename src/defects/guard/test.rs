@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::defects::decisions::{Decision, Decisions};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::all_commands::{AllCommands, SlowCommand, with_only};
+use crate::defects::oracle::all_commands::{AllCommands, SlowCommand};
+use crate::defects::oracle::commands::with_only;
 use crate::defects::oracle::judge::{Judge, Symptom};
 use crate::defects::oracle::model::{has_option_of_meaning, lists_optima};
 use crate::defects::oracle::model_search::ModelSearch;

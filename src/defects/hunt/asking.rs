@@ -1,9 +1,10 @@
 //! What one job of a hunt does: it asks all solvers about a block of scripts.
 
+use super::Screening;
 use super::hearing::Heard;
+use super::plan::Plan;
 use super::source::Case;
 use super::together;
-use super::{Plan, Screening};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;

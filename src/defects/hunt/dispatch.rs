@@ -4,9 +4,10 @@
 use std::collections::VecDeque;
 
 use super::asking::{Asked, Asking};
+use super::plan::Keeper;
+use super::progress::{Ended, Position, State};
 use super::source::{Case, Source};
 use super::step::{Counting, Step};
-use super::{Ended, Keeper, Position, State};
 use crate::defects::oracle::OracleError;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::pool::{Pool, Priority};

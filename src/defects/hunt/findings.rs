@@ -7,12 +7,11 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::Found;
+use super::found::Found;
 use super::likeness::list_commands;
 use super::outcome::{Defect, Seen, names};
-use super::plainest::options;
 use crate::defects::cause::{Identity, group_by_cause};
-use crate::defects::oracle::correctness::{FindingKind, programs};
+use crate::defects::oracle::correctness::{FindingKind, options, programs};
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::oracle::testimony::Testimony;

@@ -1,12 +1,10 @@
 //! Fresh formulas, which need no seeds: FuzzSMT.
 
 use super::seeds::Unusable;
-use super::source::{Case, Source};
+use super::source::{Case, SEEDS_AT_ONCE, Source};
 use msf_smt::generator::{Generator, Layered};
 use msf_support::random::rng_for;
 
-/// Formulas that are made and asked about at once, before the next ones are.
-const AT_ONCE: usize = 8;
 /// Formulas of each of these in a round.
 const A_ROUND: u32 = 40;
 
@@ -23,7 +21,7 @@ pub(crate) struct Fresh {
 
 impl Source for Fresh {
     fn seeds(&self) -> usize {
-        AT_ONCE
+        SEEDS_AT_ONCE
     }
 
     fn name(&self, _: usize) -> String {
@@ -33,7 +31,7 @@ impl Source for Fresh {
     /// Each formula counts as a seed of its own: two that show a wrong answer seldom show the same
     /// defect.
     fn cases(&self, seed: usize, round: u32) -> Result<Option<Vec<Case>>, Unusable> {
-        let Some(first) = (round as usize).checked_mul(AT_ONCE * A_ROUND as usize) else {
+        let Some(first) = (round as usize).checked_mul(SEEDS_AT_ONCE * A_ROUND as usize) else {
             return Ok(None);
         };
         let first = first + seed * A_ROUND as usize;

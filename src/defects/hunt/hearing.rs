@@ -6,14 +6,17 @@
 
 use clap::ValueEnum;
 
+use super::Screening;
 use super::findings::Sighting;
+use super::found::Found;
 use super::source::Case;
-use super::{Found, Screening};
+use super::tally::{NO_LOGIC, Tally};
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::correctness::{Finding, FindingKind, judge};
+use crate::defects::oracle::correctness::{Finding, FindingKind, judge, programs};
 use crate::defects::oracle::each_query::{Accusation, AnswerCheck};
 use crate::defects::oracle::model::without_own_options;
 use crate::defects::oracle::testimony::Testimony;
+use crate::defects::oracle::worth::ModelVerdict;
 use msf_solvers::solver::answer::Answer;
 use msf_support::order::Order;
 
@@ -153,4 +156,46 @@ pub(super) fn findings(case: &Case, testimonies: &[Testimony]) -> Vec<Finding> {
 
     let logic = case.script.logic();
     judge(case.truth(), logic.as_ref().map(|logic| logic.as_str()), testimonies)
+}
+
+impl Tally {
+    /// Counts a script, and what was said of it.
+    pub(super) fn count(&mut self, case: &Case, heard: &Heard) {
+        self.note(case);
+        self.excused += heard.excused;
+        self.solver_seconds += heard.seconds;
+        for testimony in &heard.testimonies {
+            let answer = &testimony.timed.answer;
+            let answers = self.answers.entry(testimony.solver.clone()).or_default();
+            *answers.entry(answer.name().to_owned()).or_default() += 1;
+            if answer.is_refusal() {
+                let refusals = self.refusals.entry(testimony.solver.clone()).or_default();
+                refusals.count += 1;
+                refusals.words = answer.to_string();
+            }
+        }
+        if case.number == 1 {
+            self.count_logic(case, heard);
+        }
+        self.against_status.extend(case.against_status(&heard.testimonies));
+        let is_known = case.assignment.is_some()
+            || heard.testimonies.iter().any(|each| each.verdict == ModelVerdict::Satisfies);
+        let enough = if is_known || heard.testimonies.len() == 1 { 1 } else { 2 };
+        let that = |is: fn(&Answer) -> bool| {
+            heard.testimonies.iter().filter(|each| is(&each.timed.answer)).count()
+        };
+        self.judged += u64::from(that(Answer::is_solved) >= enough);
+        self.refused += u64::from(that(|answer| !answer.is_refusal()) < enough);
+    }
+
+    /// Counts a seed, by its first script, for all who take it.
+    fn count_logic(&mut self, case: &Case, heard: &Heard) {
+        let taking = heard.testimonies.iter().filter(|each| !each.timed.answer.is_refusal());
+        let names: Vec<String> = taking.map(|each| each.solver.clone()).collect();
+        let logic = case.script.logic().map_or(NO_LOGIC, |logic| logic.as_str());
+        let by_solver = self.logics.entry(logic.to_owned()).or_default();
+        for program in programs(&names) {
+            *by_solver.entry(program).or_default() += 1;
+        }
+    }
 }

@@ -5,12 +5,13 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
-use super::Found;
+use super::found::Found;
 use super::shown::Shown;
 use super::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::each_query::AnswerCheck;
+use crate::defects::oracle::judge::thresholds::{SHORTEST_LIMIT, TRIAL_FACTOR};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use crate::defects::oracle::worth::ModelVerdict;
@@ -42,12 +43,6 @@ pub(crate) struct KeptFinding<'a> {
     /// The finding and all solvers, where only a judgement query by query shows it.
     by_query: Option<(Found, Vec<&'a dyn Prover>)>,
 }
-
-/// A smaller script is expected to be answered in five times the CPU time of the one that was
-/// found, and in a fifth of a second: most that are not are slow for a reason of their own, and
-/// waiting for them would be most of the work.
-const PATIENCE: u32 = 5;
-const LEAST_LIMIT: Duration = Duration::from_millis(200);
 
 /// CPU time of solvers for one finding, in limits of a run: then the smallest script so far is
 /// kept.
@@ -109,7 +104,8 @@ impl<'a> KeptFinding<'a> {
         let runs = std::iter::once(testimony).chain(opponent);
         let seconds = runs.map(|each| each.timed.cpu_seconds.max(each.check_seconds));
         let slowest = Duration::try_from_secs_f64(seconds.fold(0.0, f64::max)).unwrap_or(limit);
-        kept.limit = limit.min(LEAST_LIMIT.max(slowest * PATIENCE));
+        // A smaller script that takes much longer is mostly slow for a reason of its own.
+        kept.limit = limit.min(SHORTEST_LIMIT.max(slowest.mul_f64(TRIAL_FACTOR)));
         Some(kept)
     }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use toml::Spanned;
 
-use super::Found;
+use super::found::Found;
 use msf_solvers::solver::profile::SolverSpec;
 
 /// Texts, of all solvers or of one.

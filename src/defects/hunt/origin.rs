@@ -1,35 +1,13 @@
 //! Where a finding comes from: the first release that has it, and an option that cures it.
 
-use serde::{Deserialize, Serialize};
-
 use super::jury::Jury;
+use super::outcome::Origin;
 use super::shown::Shown;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::procedures::{Z3_HORN, other_procedures};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::theory::Theory;
-
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Origin {
-    /// The newest release that is right, and the oldest later one that is wrong in this way.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    releases: Option<[String; 2]>,
-    /// Options with which the solver is right.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    cure: Option<String>,
-}
-
-impl Origin {
-    /// A clause for each part that is known.
-    pub(crate) fn describe(&self) -> Vec<String> {
-        let release =
-            |[good, bad]: &[String; 2]| format!("{bad} is the first bad release after {good}");
-        let cure = |option| format!("the option {option} cures it");
-
-        self.releases.iter().map(release).chain(self.cure.iter().map(cure)).collect()
-    }
-}
 
 /// What another release or configuration does on the script of a finding.
 #[derive(PartialEq)]

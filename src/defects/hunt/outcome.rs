@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
+use super::Tally;
 use super::likeness::Likeness;
-use super::origin::Origin;
-use super::{Ended, Position, Tally};
+use super::progress::{Ended, Position};
 use crate::defects::cause::Identity;
+use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::oracle::correctness::{FindingKind, name_solvers, program};
 use msf_support::markdown::Table;
 use msf_support::number::counted;
@@ -38,9 +39,6 @@ pub(crate) mod names {
     /// A defect's smallest script.
     pub(crate) const REDUCED: &str = "reduced.smt2";
 }
-
-/// The most answers that contradict the status of a seed that are printed.
-const SHOWN_AGAINST_STATUS: usize = 5;
 
 /// What a hunt came to, as `hunt.json` says it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -255,9 +253,9 @@ impl Outcome {
             let findings = counted(*times as usize, "finding");
             let _ = writeln!(text, "{findings} matched the known text {known:?}");
         }
-        let shown = tally.against_status.iter().take(SHOWN_AGAINST_STATUS);
+        let shown = tally.against_status.iter().take(MOST_LISTED);
         text.extend(shown.map(|line| format!("note: {line}\n")));
-        if let more @ 1.. = tally.against_status.len().saturating_sub(SHOWN_AGAINST_STATUS) {
+        if let more @ 1.. = tally.against_status.len().saturating_sub(MOST_LISTED) {
             let words = if more == 1 { "answer contradicts" } else { "answers contradict" };
             let _ = writeln!(text, "note: {more} more {words} a :status; hunt.json has them");
         }
@@ -350,6 +348,27 @@ impl Defect {
 /// What the checks of the run in `root` have come to.
 pub(crate) fn read_outcome(root: &Path) -> Result<Outcome, RecordError> {
     Ok(read_json(&root.join(storage::names::HUNT).join(names::HUNT))?.unwrap_or_default())
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Origin {
+    /// The newest release that is right, and the oldest later one that is wrong in this way.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) releases: Option<[String; 2]>,
+    /// Options with which the solver is right.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) cure: Option<String>,
+}
+
+impl Origin {
+    /// A clause for each part that is known.
+    pub(crate) fn describe(&self) -> Vec<String> {
+        let release =
+            |[good, bad]: &[String; 2]| format!("{bad} is the first bad release after {good}");
+        let cure = |option| format!("the option {option} cures it");
+
+        self.releases.iter().map(release).chain(self.cure.iter().map(cure)).collect()
+    }
 }
 
 #[cfg(test)]

@@ -3,16 +3,14 @@
 
 use std::time::Duration;
 
-use super::Found;
 use super::findings::Sighting;
+use super::found::Found;
 use super::hearing::findings;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::correctness::{Finding, program};
+use crate::defects::oracle::correctness::{Finding, options, program};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
-use msf_solvers::solver::likeness;
 use msf_solvers::solver::process::Interrupt;
-use msf_solvers::solver::profile::SolverSpec;
 use msf_support::order::Order;
 
 /// The finding, if possible of a configuration of the same program with fewer options, and the CPU
@@ -67,12 +65,6 @@ fn shown_by(found: &Found, guilty: &str, testimony: &Testimony) -> Option<Found>
     let finding = findings(&found.case, &testimonies).into_iter().find(of_solver)?;
     let shown = Found { case: found.case.clone(), testimonies, finding };
     (Sighting::of(&shown) == Sighting::of(found) && !is_once(testimony)).then_some(shown)
-}
-
-/// With how many options a configuration is run, by its name.
-pub(crate) fn options(solver: &str) -> usize {
-    let is_one = |option: &&String| !likeness::is_likeness(option);
-    SolverSpec::parse(solver).map_or(0, |spec| spec.options.iter().filter(is_one).count())
 }
 
 #[cfg(test)]

@@ -1,23 +1,12 @@
 //! What solvers refuse in a hunt: where they refuse nearly all, nothing was looked at, and "no
 //! defects" would be a lie.
 
-use serde::{Deserialize, Serialize};
-
-use super::tally::Tally;
+use super::tally::{Refusals, Tally};
 
 /// Fewer scripts than these say nothing about a solver.
 const LEAST: u64 = 8;
 /// More than this share is nearly all.
 const NEARLY_ALL: f64 = 0.9;
-
-/// What one solver refused.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Refusals {
-    /// How many scripts.
-    pub count: u64,
-    /// What it said of the last of them.
-    pub words: String,
-}
 
 impl Tally {
     /// A line for each solver that refused nearly all of enough scripts, in its own words.

@@ -2,7 +2,7 @@
 //! answers from runs on that very script, so a report cannot show one script with the answers of
 //! another.
 
-use super::Found;
+use super::found::Found;
 use super::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::{Finding, FindingKind, Truth};
@@ -11,6 +11,7 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use msf_smt::smtlib::script::Script;
 
+pub(crate) mod report;
 mod page;
 mod public;
 

@@ -1,28 +1,21 @@
 //! A finding's script made small, and what is to be said where it could not be.
 
-use super::Found;
-use super::choices::Minimise;
 use super::findings::Progress;
-use super::jury::Jury;
+use super::found::Found;
 use super::kept::KeptFinding;
-use super::minimise::{by_bounds, shrunk};
-use super::shown::Shown;
 use super::source::Case;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::reduce::property::{Judgement, Property, Rigour};
+use crate::defects::reduce::size::MANY_TOKENS;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::Template;
 use msf_solvers::solver::process::Interrupt;
 
-/// A script with no more tokens is reduced as it is. A larger one may be large by repetition.
-const MOST_PLAIN_TOKENS: u64 = 1000;
-
 /// The reasons in a note for which more time would give a smaller script.
-const BUDGET_USED_UP: &str = "the budget was used up";
+pub(super) const BUDGET_USED_UP: &str = "the budget was used up";
 pub(super) const STOPPED: &str = "its examination was stopped";
 
 /// The smallest script that shows a finding.
@@ -42,14 +35,19 @@ impl Small {
     pub(super) fn not_at_all(case: &Case, why: Option<&str>) -> Small {
         Small {
             script: case.script.clone(),
-            grown: case.grown.clone().filter(|_| case.script.tokens() > MOST_PLAIN_TOKENS),
+            grown: case.grown.clone().filter(|_| case.script.tokens() > MANY_TOKENS),
             note: why.map(|why| format!("not reduced: {why}")),
             is_paused: false,
         }
     }
 
     /// `smaller` if it is smaller than the case's script when it is printed, or else that.
-    fn of(case: &Case, smaller: Script, kept: &KeptFinding<'_>, dialect: Dialect) -> Small {
+    pub(super) fn of(
+        case: &Case,
+        smaller: Script,
+        kept: &KeptFinding<'_>,
+        dialect: Dialect,
+    ) -> Small {
         let bytes = |script: &Script| script.to_text(dialect).map_or(usize::MAX, |it| it.len());
         let why = kept.is_spent().then_some(BUDGET_USED_UP);
         let unreduced = Small { is_paused: why.is_some(), ..Small::not_at_all(case, why) };
@@ -71,91 +69,9 @@ impl Small {
     }
 }
 
-impl<'a> Jury<'a> {
-    /// The smallest script that still shows the finding: by its template, by STORM's bounds and by
-    /// our reducer, all under the truth.
-    pub(super) fn make_small(&self, found: &Found) -> Result<Small, OracleError> {
-        if self.minimise == Minimise::None {
-            return Ok(Small::not_at_all(&found.case, None));
-        }
-        let provers = self.choose_provers(found)?;
-        let Some(kept) = KeptFinding::of(found, &provers, self.check.limit, self.left) else {
-            return Ok(Small::not_at_all(&found.case, Some("its evidence is missing")));
-        };
-
-        let small = self.check.interrupt.until(self.pauses_at, |halt| {
-            let small = self.reduce(found, &kept, halt)?;
-            let note = halt.is_set().then(|| format!("only partly reduced: {BUDGET_USED_UP}"));
-            Ok(Small {
-                is_paused: small.is_paused || halt.is_set(),
-                note: note.or(small.note),
-                ..small
-            })
-        });
-        self.charge(kept.spent());
-        small
-    }
-
-    /// A finding about one of several queries asks all its solvers about each smaller script. So
-    /// it does without the helpers if it can.
-    fn choose_provers(&self, found: &Found) -> Result<Vec<&'a dyn Prover>, OracleError> {
-        let mut named = self.check.provers.to_vec();
-        named.retain(|it| !self.helpers.contains(&it.name()));
-
-        let check = AnswerCheck { provers: &named, ..self.check };
-        let ask =
-            || self.pay(|seconds| Shown::is_shown_by(found, &found.case.script, check, seconds));
-        let is_by_query = KeptFinding::of(found, self.check.provers, self.check.limit, None)
-            .is_some_and(|it| it.is_by_query());
-        let suffice = match (is_by_query && !self.helpers.is_empty()).then(ask) {
-            None | Some(Err(OracleError::Interrupted)) => false,
-            Some(is_shown) => is_shown?,
-        };
-        Ok(if suffice { named } else { self.check.provers.to_vec() })
-    }
-
-    fn reduce(
-        &self,
-        found: &Found,
-        kept: &KeptFinding<'_>,
-        interrupt: &Interrupt,
-    ) -> Result<Small, OracleError> {
-        let case = &found.case;
-        let is_guilty = |it: &&&dyn Prover| found.finding.solvers[0] == it.name();
-        let guilty = self.check.provers.iter().find(is_guilty);
-        let dialect = guilty.map_or(Dialect::SmtLib26, |it| it.dialect());
-
-        let mut script = case.script.clone();
-        if self.minimise != Minimise::Reduction {
-            script = by_bounds(case, self.storm.0, kept, self.storm.1, interrupt)?;
-        }
-        if self.minimise == Minimise::Bounds {
-            return Ok(Small::of(case, script, kept, dialect));
-        }
-
-        if let Some(grown) = reduce_template(&script, case.grown.as_ref(), kept, interrupt)? {
-            script = grown.script();
-            if script.tokens() > MOST_PLAIN_TOKENS {
-                let small = Small::of(case, script.clone(), kept, dialect);
-                return Ok(Small { script, grown: Some(grown), ..small });
-            }
-        }
-
-        // What was found by bounds holds; what came with the finding may be seen once only.
-        match shrunk(&script, kept, dialect, interrupt) {
-            Ok(Some(reduction)) => Ok(Small::of(case, reduction.script, kept, dialect)),
-            Ok(None) if script == case.script && !kept.is_spent() && !interrupt.is_set() => {
-                Ok(Small::not_at_all(case, Some("the first check of its reduction failed")))
-            }
-            Ok(None) | Err(OracleError::Interrupted) => Ok(Small::of(case, script, kept, dialect)),
-            Err(error) => Err(error),
-        }
-    }
-}
-
 /// The simplest template of a large script that shows the finding, at its least size. Sizes are
 /// only halved, because a stack may or may not overflow near the least depth.
-fn reduce_template(
+pub(super) fn reduce_template(
     script: &Script,
     known: Option<&Grown>,
     kept: &KeptFinding<'_>,
@@ -175,7 +91,7 @@ fn reduce_template(
 
     let first = match known {
         Some(known) => Some(known.clone()),
-        None if script.tokens() <= MOST_PLAIN_TOKENS => None,
+        None if script.tokens() <= MANY_TOKENS => None,
         None => {
             let inferred = Template::find_in(script).into_iter();
             find_holding(&mut inferred.map(|(template, size)| Grown { template, size }))?

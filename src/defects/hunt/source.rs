@@ -20,6 +20,8 @@ use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_support::random::{FuzzRng, chance, rng_for};
 
+/// Seeds that have their turns at once; not the number of threads, so that nothing depends on that.
+pub(super) const SEEDS_AT_ONCE: usize = 8;
 /// A script to ask about.
 #[derive(Clone, Debug)]
 pub(crate) struct Case {

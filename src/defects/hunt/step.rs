@@ -5,18 +5,16 @@ use std::time::Duration;
 
 use super::asking::Asked;
 use super::hearing::Heard;
+use super::plan::{Keeper, Plan};
+use super::progress::{Position, State};
 use super::seeds::Unusable;
-use super::source::{Case, Source};
+use super::source::{Case, SEEDS_AT_ONCE, Source};
 use super::tally::{InternalError, Tally};
-use super::{Keeper, Plan, Position, State};
 use crate::defects::oracle::OracleError;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::allowance::Allowance;
 use msf_support::isolate::isolated;
 use msf_support::parallel;
-
-/// Seeds that have their turns at once; not the number of threads, so that nothing depends on that.
-const SEEDS_AT_ONCE: usize = 8;
 
 /// What a few seeds have given, apart from their scripts.
 #[derive(Default)]

@@ -5,18 +5,12 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::hearing::Heard;
-use super::refusals::Refusals;
 use super::seeds::Unusable;
 use super::source::Case;
-use crate::defects::oracle::correctness::{Finding, FindingKind, programs};
+use crate::defects::excerpts::MOST_LISTED;
+use crate::defects::oracle::correctness::{Finding, FindingKind};
 use crate::defects::oracle::testimony::Testimony;
-use crate::defects::oracle::worth::ModelVerdict;
 use msf_smt::smtlib::dialect::Dialect;
-use msf_solvers::solver::answer::Answer;
-
-/// The most seeds that are named of those that give nothing.
-const SHOWN_LEFT_OUT: usize = 8;
 
 /// How tables call the logic of a script that sets none.
 pub(super) const NO_LOGIC: &str = "none given";
@@ -179,7 +173,7 @@ impl Tally {
             Unusable::Unreadable(_) => self.unreadable_seeds += 1,
             Unusable::Unfit(_) | Unusable::Oracle(_) => self.unfit_seeds += 1,
         }
-        if self.left_out.len() < SHOWN_LEFT_OUT {
+        if self.left_out.len() < MOST_LISTED {
             self.left_out.push(seed.to_string());
         }
     }
@@ -198,44 +192,13 @@ impl Tally {
             *self.accused.entry(solver.clone()).or_default().entry(finding.kind).or_default() += 1;
         }
     }
+}
 
-    /// Counts a seed, by its first script, for all who take it.
-    fn count_logic(&mut self, case: &Case, heard: &Heard) {
-        let taking = heard.testimonies.iter().filter(|each| !each.timed.answer.is_refusal());
-        let names: Vec<String> = taking.map(|each| each.solver.clone()).collect();
-        let logic = case.script.logic().map_or(NO_LOGIC, |logic| logic.as_str());
-        let by_solver = self.logics.entry(logic.to_owned()).or_default();
-        for program in programs(&names) {
-            *by_solver.entry(program).or_default() += 1;
-        }
-    }
-
-    /// Counts a script, and what was said of it.
-    pub(super) fn count(&mut self, case: &Case, heard: &Heard) {
-        self.note(case);
-        self.excused += heard.excused;
-        self.solver_seconds += heard.seconds;
-        for testimony in &heard.testimonies {
-            let answer = &testimony.timed.answer;
-            let answers = self.answers.entry(testimony.solver.clone()).or_default();
-            *answers.entry(answer.name().to_owned()).or_default() += 1;
-            if answer.is_refusal() {
-                let refusals = self.refusals.entry(testimony.solver.clone()).or_default();
-                refusals.count += 1;
-                refusals.words = answer.to_string();
-            }
-        }
-        if case.number == 1 {
-            self.count_logic(case, heard);
-        }
-        self.against_status.extend(case.against_status(&heard.testimonies));
-        let is_known = case.assignment.is_some()
-            || heard.testimonies.iter().any(|each| each.verdict == ModelVerdict::Satisfies);
-        let enough = if is_known || heard.testimonies.len() == 1 { 1 } else { 2 };
-        let that = |is: fn(&Answer) -> bool| {
-            heard.testimonies.iter().filter(|each| is(&each.timed.answer)).count()
-        };
-        self.judged += u64::from(that(Answer::is_solved) >= enough);
-        self.refused += u64::from(that(|answer| !answer.is_refusal()) < enough);
-    }
+/// What one solver refused.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Refusals {
+    /// How many scripts.
+    pub count: u64,
+    /// What it said of the last of them.
+    pub words: String,
 }

@@ -160,7 +160,7 @@ fn minimising_gets_what_is_left_and_waits_little_longer_than_for_the_finding() {
     assert!(nothing.spent() <= 1.0, "hardly anybody is asked");
     assert!(small.is_none_or(|small| small.script.tokens() > 5));
     // It was answered in half a second.
-    assert_eq!(kept(Duration::from_secs(10), None).limit, Duration::from_millis(2500));
+    assert_eq!(kept(Duration::from_secs(10), None).limit, Duration::from_secs(2));
     assert_eq!(kept(Duration::from_secs(1), None).limit, Duration::from_secs(1));
 }
 
@@ -305,8 +305,13 @@ fn an_answer_against_the_status_of_a_seed_is_mentioned_and_accuses_nobody() {
     let (_, found) = run(&Themselves(&seeds), &[&yes, &no], 10, 1);
     assert_eq!(found[0].finding.kind, FindingKind::Disagreement);
     let shown = shown::Shown::as_found(&found[0], &[]);
-    let page =
-        report::markdown(&found[0], &shown, "", Dialect::SmtLib26, report::Remarks::default());
+    let page = shown::report::markdown(
+        &found[0],
+        &shown,
+        "",
+        Dialect::SmtLib26,
+        shown::report::Remarks::default(),
+    );
     assert!(page.contains("no answers unsat to a seed, which says :status sat.\n"), "{page}");
 }
 
@@ -344,7 +349,7 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
     struct OneInTwo(Vec<(String, Script)>);
     impl seeds::Seeds for OneInTwo {
         fn count(&self) -> usize {
-            20
+            24
         }
 
         fn name(&self, seed: usize) -> String {
@@ -359,8 +364,8 @@ fn a_seed_that_cannot_be_read_is_counted_and_the_others_have_their_turns() {
     let seeds = OneInTwo(bit_vectors("", "(check-sat)"));
     let says_sat = Scripted::new("says sat", |_| Answer::Sat);
     let (tally, _) = run(&Themselves(&seeds), &[&says_sat], 100, 2);
-    assert_eq!((tally.scripts, tally.unreadable_seeds, tally.barren_seeds), (10, 10, 0));
-    assert_eq!(tally.left_out.len(), 8);
+    assert_eq!((tally.scripts, tally.unreadable_seeds, tally.barren_seeds), (12, 12, 0));
+    assert_eq!(tally.left_out.len(), 10);
     assert_eq!(tally.left_out[1], "2.smt2: the file is empty");
     assert!(tally.reasons().ends_with("  and 2 more\n"), "{}", tally.reasons());
     let pool = threads(1);

@@ -20,9 +20,9 @@ use msf_support::storage::{names, table};
 
 /// The table of probable causes, in the folder of a run's hunt.
 pub(crate) const PROBABLE: &str = "probable.csv";
-/// A finding without operators says little of a script, so it gives probable causes only after so
-/// many suspects have shown it.
-const QUORUM: usize = 3;
+/// Weak evidence gives a probable cause only once so many scripts have shown it, such as a finding
+/// without operators, or a slow script that is no regression.
+pub(crate) const QUORUM: usize = 3;
 
 /// A row of `suspects.csv`: a script of a search on which a solver may be wrong.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -1,57 +1,21 @@
 //! Times all commands of a user's script. A solver may be quick on the queries, and slow on a
 //! `get-value` after them.
 
-use std::borrow::Cow;
 use std::time::Duration;
 
 use super::OracleError;
-use super::forms::Form;
-use super::judge::thresholds::clearly_within;
+use super::commands::{further_commands, with_only};
+use super::judge::thresholds::{clearly_within, still_slower_than};
+use super::judge::whole::stopped;
 use super::judge::{Judge, Run};
 use super::prover::Prover;
+use super::queries::up_to;
+use crate::defects::excerpts::MOST_IN_LINE;
 use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::smtlib::script::{Command, Script};
+use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
-use msf_solvers::evaluate::runtime::ran_out_as_recorded;
 use msf_solvers::solver::answer::Answer;
 use msf_support::text::shortened;
-
-/// A command that ends is called slow if it adds the time of the queries, and so many seconds more.
-const NOTICEABLE_SECONDS: f64 = 0.25;
-/// Characters of a command that a message shows.
-const MOST_SHOWN: usize = 60;
-
-/// Whether a command is no query and changes no answer, but may take a solver long.
-pub(crate) fn computes(command: &Command) -> bool {
-    let is_any = |names: &[&str]| names.iter().any(|name| command.is_other(name));
-    matches!(command, Command::GetValue(_))
-        || (is_any(&["get-", "eval", "simplify", "apply", "check-synth", "find-synth"])
-            && !is_any(&["get-info", "get-option", "get-assertions"]))
-}
-
-/// The positions of the commands that change no answer, but may take long: those that compute, and
-/// the definitions and assertions after the last query. Some solvers simplify a term as they read
-/// it.
-pub(crate) fn further_commands(script: &Script) -> Vec<usize> {
-    let last_query = script.queries().next_back().unwrap_or(usize::MAX);
-    let is_further = |&place: &usize| {
-        let command = &script.commands[place];
-        computes(command) || (place > last_query && has_term(command))
-    };
-    (0..script.commands.len()).filter(is_further).collect()
-}
-
-fn has_term(command: &Command) -> bool {
-    matches!(command, Command::Assert(_))
-        || command.is_definition()
-        || command.is_objective()
-        || ["assert", "define-fun", "define-const"].iter().any(|name| command.is_other(name))
-}
-
-/// Whether a solver has anything to do on a script.
-pub(crate) fn asks_anything(script: &Script) -> bool {
-    script.commands.iter().any(|command| command.is_query() || computes(command))
-}
 
 /// A solver's work on all commands of a script.
 #[derive(Debug)]
@@ -100,7 +64,7 @@ impl AllCommands {
         };
         let is_slow = |run: &Timed| {
             stopped(run, limit).is_some_and(|it| !is_noise(&it))
-                || run.cpu_seconds > 2.0 * queries_seconds + NOTICEABLE_SECONDS
+                || run.cpu_seconds > still_slower_than(queries_seconds).as_secs_f64()
         };
         run.timed.cpu_seconds = whole.cpu_seconds.max(queries_seconds);
         if !is_slow(&whole) {
@@ -122,77 +86,37 @@ impl AllCommands {
     }
 }
 
-/// Runs all commands once. If the solver refuses one, such as a `get-model` after `unsat`, the
-/// answers come from a second run of the queries alone.
-pub(crate) fn run_whole(
-    judge: Judge<'_>,
-    prover: &dyn Prover,
-    script: &Script,
-    form: Form,
-    limit: Duration,
-) -> Result<Run, OracleError> {
-    let whole = judge.run_form(prover, script, form, limit)?;
-    if !whole.is_refused()
-        || script.queries().next().is_none()
-        || further_commands(script).is_empty()
-    {
-        return Ok(whole);
-    }
-
-    let mut run = judge.run_form(prover, &with_only(script, &[]), form, limit)?;
-    match stopped(&whole.timed, limit) {
-        Some(stopped) if !run.timed.answer.is_refusal() => run.timed = stopped,
-        _ => run.timed.cpu_seconds = run.timed.cpu_seconds.max(whole.timed.cpu_seconds),
-    }
-    run.refusal = (!run.is_refused()).then(|| whole.timed.answer.detail().to_owned());
-    run.optima = whole.optima;
-    Ok(run)
-}
-
-/// The run, if it did not end. An error about an earlier command hides a timeout in the answer, so
-/// the time decides.
-fn stopped(run: &Timed, limit: Duration) -> Option<Timed> {
-    match run.answer {
-        Answer::Crash(_) | Answer::MemoryOut => Some(run.clone()),
-        _ if run.answer != Answer::Timeout && !run.answer.is_refusal() => None,
-        _ => ran_out_as_recorded(Answer::Timeout.name(), run.cpu_seconds, limit.as_secs_f64())
-            .then(|| Timed { answer: Answer::Timeout, ..run.clone() }),
-    }
-}
-
-/// Whether a command of the script excludes a model, which cvc5 refuses without `:produce-models`.
-pub(super) fn blocks_models(script: &Script) -> bool {
-    script.commands.iter().any(|command| command.is_other("block-model"))
-}
-
-/// The script with only those further commands that stand at these positions, which are sorted, and
-/// with the definitions and assertions before them.
-pub(crate) fn with_only<'a>(script: &'a Script, kept: &[usize]) -> Cow<'a, Script> {
-    let is_before_kept = |place: usize| kept.last().is_some_and(|&last| place < last);
-    let stays = |place: usize| {
-        kept.binary_search(&place).is_ok()
-            || (has_term(&script.commands[place]) && is_before_kept(place))
-    };
-
-    let mut dropped = further_commands(script);
-    dropped.retain(|&place| !stays(place));
-    if dropped.is_empty() {
-        return Cow::Borrowed(script);
-    }
-
-    let mut script = script.clone();
-    let mut places = 0..;
-    script.commands.retain(|_| places.next().is_some_and(|it| dropped.binary_search(&it).is_err()));
-    Cow::Owned(script)
-}
-
 fn last_command(script: &Script) -> String {
     let alone = Script {
         commands: script.commands.last().cloned().into_iter().collect(),
         terms: script.terms.clone(),
     };
     let text = alone.to_text(Dialect::SmtLib26).unwrap_or_default();
-    shortened(&text.split_whitespace().collect::<Vec<_>>().join(" "), MOST_SHOWN)
+    shortened(&text.split_whitespace().collect::<Vec<_>>().join(" "), MOST_IN_LINE)
+}
+
+/// Of a script with several queries: the one in which the target is stuck, and the script up to it.
+/// Earlier queries that the reference leaves open are dropped, because they say nothing about that
+/// one. `None` if that script is not clearly slow.
+pub(crate) fn stuck_query(
+    script: &Script,
+    target: &dyn Prover,
+    reference: &dyn Prover,
+    limit: Duration,
+    judge: Judge<'_>,
+) -> Result<Option<(usize, Script)>, OracleError> {
+    if script.queries().nth(1).is_none() {
+        return Ok(None);
+    }
+
+    let Some(query) = judge.run(target, script, limit)?.find_stuck_query() else { return Ok(None) };
+    let decided = judge.run(reference, &up_to(script, query, |_| true), limit)?.answers();
+    let cut = up_to(script, query, |earlier| decided[earlier].is_solved());
+
+    // If the queries are only slow together, the limit ends in any of them.
+    let is_whole = cut.queries().count() == script.queries().count();
+    let is_slow = is_whole || judge.run(target, &cut, 2 * limit)?.has_run_out();
+    Ok(is_slow.then_some((query, cut)))
 }
 
 #[cfg(test)]

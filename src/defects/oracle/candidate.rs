@@ -4,9 +4,11 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use super::judge::thresholds::REFERENCE_SHARE;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::{is_solved_as_recorded, ran_out};
+
+/// The reference must answer within this part of the limit: a tenth.
+pub(crate) const REFERENCE_SHARE: u32 = 10;
 
 /// How a target fails to answer what the reference answers quickly.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

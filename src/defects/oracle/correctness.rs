@@ -9,13 +9,11 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::each_query::AnswerCheck;
 use super::queries::to_query;
 use super::testimony::{CrashOn, Testimony};
 use super::worth::ModelVerdict;
-use super::{OracleError, errors};
-use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
+use msf_solvers::solver::likeness;
 use msf_solvers::solver::profile::SolverSpec;
 
 /// The kinds of defect.
@@ -49,10 +47,6 @@ pub(crate) enum FindingKind {
     /// An error during solving, on a user's script that another solver answers.
     Error,
 }
-
-/// Finds who is wrong in these testimonies on a script, and adds the CPU seconds of its own runs.
-pub(crate) type Finder =
-    fn(AnswerCheck<'_>, &Script, &[Testimony], &mut f64) -> Result<Vec<Finding>, OracleError>;
 
 impl FindingKind {
     /// The name in tables and folders: `refutation-unsoundness` and so on.
@@ -100,14 +94,6 @@ impl FindingKind {
             FindingKind::Disagreement | FindingKind::SolutionUnsoundness => &["unsat"],
             FindingKind::Error => &["sat", "unsat"],
             _ => &[],
-        }
-    }
-
-    /// What finds a kind that [`judge`] does not. Only a user's own query is searched for these.
-    pub(crate) fn finder(self) -> Option<Finder> {
-        match self {
-            FindingKind::Error => Some(errors::find_errors),
-            _ => None,
         }
     }
 }
@@ -342,6 +328,12 @@ fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
         });
     }
     None
+}
+
+/// With how many options a configuration is run, by its name.
+pub(crate) fn options(solver: &str) -> usize {
+    let is_one = |option: &&String| !likeness::is_likeness(option);
+    SolverSpec::parse(solver).map_or(0, |spec| spec.options.iter().filter(is_one).count())
 }
 
 #[cfg(test)]

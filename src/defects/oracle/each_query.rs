@@ -8,7 +8,7 @@ use super::caveats::Caveat;
 use super::correctness::{Finding, FindingKind, Truth, judge};
 use super::model::{asking_for_model, lists_optima, negate_under, without_own_options};
 use super::prover::{Prover, Question};
-use super::queries::{alone, to_query};
+use super::queries::{plain_query, to_query};
 use super::testimony::Testimony;
 use super::verification::are_independent;
 use super::worth::ModelVerdict;
@@ -18,7 +18,7 @@ use msf_solvers::solver::process::Interrupt;
 use msf_support::order::Order;
 
 /// Queries of one script that are asked again. Contradictions come first.
-const MOST_ASKED_AGAIN: usize = 8;
+pub(crate) const MOST_ASKED_AGAIN: usize = 8;
 
 /// A finding, and what it is about.
 pub(crate) struct Accusation {
@@ -155,12 +155,6 @@ impl AnswerCheck<'_> {
         };
         Ok(said.iter().filter(|it| it.says(0, "unsat")).filter_map(accuse).collect())
     }
-}
-
-/// One query by itself, without the script's options and tactics.
-pub(crate) fn plain_query(script: &Script, query: usize) -> Script {
-    let single = alone(script, query);
-    without_own_options(&single).unwrap_or(single)
 }
 
 /// `place` names the query, and `holder` has the model.

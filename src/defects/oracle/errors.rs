@@ -9,7 +9,7 @@ use msf_smt::smtlib::script::Script;
 
 /// The findings about the solvers that refuse only the queries of a script which another one
 /// answers. The CPU seconds of the further runs are added to `seconds`.
-pub(super) fn find_errors(
+fn find_errors(
     check: AnswerCheck<'_>,
     script: &Script,
     said: &[Testimony],
@@ -44,5 +44,19 @@ impl AnswerCheck<'_> {
         let timed = prover.ask(&Question::new(&unasked, self.limit), self.interrupt)?.timed;
         *seconds += timed.cpu_seconds;
         Ok(!timed.answer.is_refusal())
+    }
+}
+
+/// Finds who is wrong in these testimonies on a script, and adds the CPU seconds of its own runs.
+pub(crate) type Finder =
+    fn(AnswerCheck<'_>, &Script, &[Testimony], &mut f64) -> Result<Vec<Finding>, OracleError>;
+
+impl FindingKind {
+    /// What finds a kind that [`judge`](super::correctness::judge) does not. Only a user's own query is searched for these.
+    pub(crate) fn finder(self) -> Option<Finder> {
+        match self {
+            FindingKind::Error => Some(find_errors),
+            _ => None,
+        }
     }
 }

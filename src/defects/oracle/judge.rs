@@ -5,6 +5,7 @@
 //! [`Judge::test_for_luck`] tries the difference on equivalent forms of the script. The budget
 //! comes with the interrupt, so it also covers the runs that are not timed here.
 
+pub(crate) mod whole;
 mod log;
 mod luck;
 pub(crate) mod meter;

@@ -1,7 +1,7 @@
 //! What a script asks: its questions alone, its question for a model, and a reference's model as a
 //! script of its own, in which the values that it gives are asserted.
 
-use super::all_commands::{blocks_models, computes};
+use super::commands::{blocks_models, computes};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::expression::expression_length;
 use msf_smt::smtlib::parser::{self, ParseOptions};

@@ -6,7 +6,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::all_commands::computes;
+use super::commands::computes;
 use super::model::is_option_of_solver;
 use super::queries::alone;
 use msf_smt::operator::declarations::tidy;

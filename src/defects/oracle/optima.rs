@@ -7,9 +7,10 @@ use num_rational::BigRational;
 use num_traits::{Signed, Zero};
 use serde::{Deserialize, Serialize};
 
-use super::all_commands::with_only;
-use super::each_query::plain_query;
+use super::commands::with_only;
 use super::model::children;
+use super::queries::plain_query;
+use crate::defects::excerpts::MOST_IN_LINE;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
 use msf_smt::smtlib::script::{Command, Script};
@@ -23,8 +24,6 @@ const INFINITY: &str = "oo";
 const EPSILON: &str = "epsilon";
 /// No solver nests a value deeper.
 const DEEPEST_VALUE: usize = 16;
-/// Characters of an objective that are kept as its name.
-const MOST_OF_NAME: usize = 60;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Optimum {
@@ -164,7 +163,7 @@ fn read_list(text: &str, query: usize, priority: Priority) -> Option<Vec<Optimum
         let name = name.split_whitespace().collect::<Vec<_>>().join(" ");
 
         let value = Value::read(value, DEEPEST_VALUE)?.spell();
-        let optimum = Optimum { query, place, objective: shortened(&name, MOST_OF_NAME), value };
+        let optimum = Optimum { query, place, objective: shortened(&name, MOST_IN_LINE), value };
         // No model has this value, so it fixes nothing for the later objectives.
         let is_last = priority == Priority::Lexicographic && !optimum.is_attained();
         optima.push(optimum);

@@ -14,21 +14,17 @@
 //!
 //! An answer on five of the random seeds would make the defect `seed-sensitive`.
 
-mod ledger;
-
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
-
-pub(super) use ledger::Ledger;
-pub(crate) use ledger::{RunRow, Step};
 
 use super::OracleError;
 use super::candidate::{Failing, REFERENCE_SHARE, is_quick};
 use super::caveats::is_beyond_judgement;
 use super::judge::thresholds::{clearly_within, still_slower_than};
 use super::judge::{Judge, Source, Symptom, Thresholds};
+use super::ledger::{Ledger, RunRow, Step};
 use super::profile::{PROFILE_SEEDS, SeedProfile};
 use super::prover::{Prover, Question};
 use super::verification::{Contradiction, Verification, Verified, Verifiers};

@@ -1,10 +1,8 @@
 //! The queries of a script, counted from 0: what each one asks, and what a solver answers to each.
 
-use std::time::Duration;
-
-use super::OracleError;
-use super::judge::Judge;
-use super::prover::{Prover, Reply};
+use super::model::without_own_options;
+use super::prover::Reply;
+use crate::defects::excerpts::MOST_LISTED;
 use msf_smt::operator::declarations::is_status;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::term::Head;
@@ -12,8 +10,6 @@ use msf_solvers::solver::answer::Answer;
 
 /// What is said behind the name of a script that asks nothing.
 pub(crate) const NO_QUERY: &str = "has no check-sat before its end or (exit), so it asks nothing";
-/// Answers of one run that a message lists.
-const MOST_LISTED: usize = 12;
 /// Stands before the number of a query. A stored finding names its query only so.
 const TO_QUERY: &str = " to query ";
 
@@ -175,28 +171,10 @@ fn states_answer(command: &Command) -> bool {
     matches!(command, Command::Other(text) if is_status(*text))
 }
 
-/// Of a script with several queries: the one in which the target is stuck, and the script up to it.
-/// Earlier queries that the reference leaves open are dropped, because they say nothing about that
-/// one. `None` if that script is not clearly slow.
-pub(crate) fn stuck_query(
-    script: &Script,
-    target: &dyn Prover,
-    reference: &dyn Prover,
-    limit: Duration,
-    judge: Judge<'_>,
-) -> Result<Option<(usize, Script)>, OracleError> {
-    if script.queries().nth(1).is_none() {
-        return Ok(None);
-    }
-
-    let Some(query) = judge.run(target, script, limit)?.find_stuck_query() else { return Ok(None) };
-    let decided = judge.run(reference, &up_to(script, query, |_| true), limit)?.answers();
-    let cut = up_to(script, query, |earlier| decided[earlier].is_solved());
-
-    // If the queries are only slow together, the limit ends in any of them.
-    let is_whole = cut.queries().count() == script.queries().count();
-    let is_slow = is_whole || judge.run(target, &cut, 2 * limit)?.has_run_out();
-    Ok(is_slow.then_some((query, cut)))
+/// One query by itself, without the script's options and tactics.
+pub(crate) fn plain_query(script: &Script, query: usize) -> Script {
+    let single = alone(script, query);
+    without_own_options(&single).unwrap_or(single)
 }
 
 #[cfg(test)]

@@ -3,13 +3,11 @@
 
 use std::ops::Range;
 
+use crate::defects::excerpts::MOST_IN_LINE;
 use msf_smt::smtlib::lexer::line_and_column;
 use msf_smt::smtlib::outline::{WrittenCommand, find_commands};
 use msf_solvers::solver::process::SCRIPT;
 use msf_support::text::shortened;
-
-/// Characters of a command that a message shows.
-const MOST_SHOWN: usize = 60;
 
 /// The message about the `printed` text, with the command in place of its line.
 pub(crate) fn name_command(message: &str, printed: &str) -> String {
@@ -66,8 +64,8 @@ fn label_commands(text: &str) -> impl Iterator<Item = (usize, String)> {
             Some("declare-fun" | "declare-const") => format!("the declaration of {}", symbol()),
             Some("define-fun" | "define-const") => format!("the definition of {}", symbol()),
             _ => {
-                let words: Vec<&str> = written.split_whitespace().take(MOST_SHOWN).collect();
-                shortened(&words.join(" ").replace(" )", ")"), MOST_SHOWN)
+                let words: Vec<&str> = written.split_whitespace().take(MOST_IN_LINE).collect();
+                shortened(&words.join(" ").replace(" )", ")"), MOST_IN_LINE)
             }
         };
         (bytes.start, label + ": ")

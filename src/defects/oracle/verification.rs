@@ -5,9 +5,9 @@ use serde::{Deserialize, Serialize};
 
 use super::OracleError;
 use super::judge::Judge;
+use super::ledger::{Ledger, RunRow, Step};
 use super::model::{self, Model};
 use super::model_search::ModelSearch;
-use super::performance::{Ledger, RunRow, Step};
 use super::prover::{Prover, Question};
 use super::queries;
 use super::testimony::Testimony;

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::defects::excerpts::MOST_QUOTED;
 use msf_smt::semantics::evaluate::{Evaluator, Limits, Open};
 use msf_smt::semantics::evidence::evidence;
 use msf_smt::semantics::interpretation::Interpretation;
@@ -17,8 +18,6 @@ use msf_support::text::shortened;
 
 /// The most atoms that are shown of an assertion.
 const MOST_ATOMS: usize = 8;
-/// Characters of a term that are shown.
-const SHOWN: usize = 200;
 
 /// What our evaluator makes of a model.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -109,7 +108,7 @@ pub(crate) fn shown_evidence(
     assertion: TermId,
 ) -> Vec<String> {
     let shown_outcome = |outcome: &Result<Value, Open>| match outcome {
-        Ok(value) => shortened(&value.to_string(), SHOWN),
+        Ok(value) => shortened(&value.to_string(), MOST_QUOTED),
         Err(why) => why.to_string(),
     };
     let outcome = evaluator.value(assertion);
@@ -136,7 +135,7 @@ pub(crate) fn shown_evidence(
 
 fn shown(terms: &Terms, term: TermId) -> String {
     // This dialect spells everything.
-    shortened(&print_term(terms, term, Dialect::SmtLib26).unwrap_or_default(), SHOWN)
+    shortened(&print_term(terms, term, Dialect::SmtLib26).unwrap_or_default(), MOST_QUOTED)
 }
 
 #[cfg(test)]

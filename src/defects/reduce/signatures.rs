@@ -2,14 +2,11 @@
 //! patterns.
 
 use super::search::{Search, Stop};
+use super::size::MANY_TOKENS;
 use super::tokens::{Patch, Tokens};
 use msf_smt::operator::declarations::drop_unused;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::term::{Head, TermId};
-
-/// Beyond this many tokens only what is unused is dropped: the other patches take quadratic time,
-/// and terms go first.
-const SMALL: u64 = 2000;
 
 type Pass = fn(&Tokens) -> Vec<Patch>;
 
@@ -29,7 +26,7 @@ pub(super) fn has_signatures(script: &Script) -> bool {
 impl Search<'_> {
     pub(super) fn simplify_signatures(&mut self) -> Result<(), Stop> {
         self.drop_unused_signatures()?;
-        self.patch(if self.size().tokens <= SMALL { &USED } else { &[] })
+        self.patch(if self.size().tokens <= MANY_TOKENS { &USED } else { &[] })
     }
 
     pub(super) fn drop_unused_signatures(&mut self) -> Result<(), Stop> {

@@ -5,6 +5,10 @@ use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::TermId;
 use msf_solvers::evaluate::complexity::complexity_of_all_terms;
 
+/// A script with more tokens is large: edits that take quadratic time or many runs wait until it
+/// has shrunk.
+pub(crate) const MANY_TOKENS: u64 = 1000;
+
 /// The size of a script. Sizes compare field by field: what makes it hard to read comes
 /// first.
 #[derive(

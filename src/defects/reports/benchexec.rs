@@ -6,7 +6,8 @@
 
 use std::time::Duration;
 
-use crate::defects::oracle::performance::{Confirmed, Step};
+use crate::defects::oracle::ledger::Step;
+use crate::defects::oracle::performance::Confirmed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::installed::SAFE_MODE;
 

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::defects::oracle::performance::RunRow;
+use crate::defects::oracle::ledger::RunRow;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_support::duration::round_seconds;
 use msf_support::markdown::{fenced, plain};

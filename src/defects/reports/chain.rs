@@ -1,11 +1,10 @@
 //! The chain of calls of a growth defect, as Markdown.
 
+use crate::defects::excerpts::MOST_IN_LINE;
 use crate::defects::growth::{Chain, Step};
 use msf_support::markdown::{Table, cell, code, plain_cell};
 use msf_support::number::grouped;
 
-/// A longer name loses the arguments of its templates.
-const LONGEST_NAME: usize = 100;
 /// The rest of a run with this share in the loop is mostly linear work.
 const MOST_OF_RUN: f64 = 0.7;
 /// The functions that run one command after the other, and are not at fault for that.
@@ -84,10 +83,10 @@ fn describe_calls(step: &Step, size: usize) -> String {
 
 fn shorten(name: &str) -> String {
     match name.split_once('<').zip(name.rsplit_once(">::")) {
-        Some(((class, _), (_, member))) if name.len() > LONGEST_NAME => {
+        Some(((class, _), (_, member))) if name.len() > MOST_IN_LINE => {
             format!("{class}<…>::{}", member.split('<').next().unwrap_or(member))
         }
-        _ if name.len() > LONGEST_NAME => name.split('<').next().unwrap_or(name).to_owned(),
+        _ if name.len() > MOST_IN_LINE => name.split('<').next().unwrap_or(name).to_owned(),
         _ => name.to_owned(),
     }
 }

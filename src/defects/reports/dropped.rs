@@ -6,12 +6,10 @@ use std::fmt::{self, Write};
 use serde::Serialize;
 
 use super::Stopped;
+use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::oracle::performance::Reason as Refusal;
 use msf_solvers::solver::answer::Answer;
 use msf_support::markdown::plain;
-
-/// With more dismissed scripts than this, the list only counts them.
-const MOST_NAMED: usize = 10;
 
 /// The fields are the keys of each of `dropped` in `triage.json`.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -138,7 +136,7 @@ pub(super) fn write_dropped(out: &mut String, dropped: &[Dropped]) -> fmt::Resul
     let (untried, mut named): (Vec<&Dropped>, Vec<&Dropped>) =
         dropped.iter().partition(|it| it.reason.is_open() && !it.confirmed_by_run);
 
-    if named.len() > MOST_NAMED {
+    if named.len() > MOST_LISTED {
         let is_usual =
             |it: &mut &Dropped| !it.confirmed_by_run && !matches!(it.reason, Reason::Internal(_));
         write_counts(out, &named.extract_if(.., is_usual).collect::<Vec<_>>())?;

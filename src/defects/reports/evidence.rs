@@ -3,16 +3,17 @@
 use std::collections::BTreeSet;
 
 use super::symptom::Words;
+use crate::defects::excerpts::MOST_OF_SCRIPT;
 use crate::defects::oracle::evidence::{Inputs, PrintedScript};
+use crate::defects::oracle::ledger::RunRow;
 use crate::defects::oracle::model::Model;
-use crate::defects::oracle::performance::{Confirmed, RunRow};
+use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::profile::SeedProfile;
 use crate::defects::oracle::verification::Verification;
 use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, cell, code, fenced, plain};
 
-/// A page with a longer script, or with more values of a model, could not be read.
-const MOST_BYTES: usize = 64 << 10;
+/// A page with more values of a model, could not be read.
 const MOST_VALUES: usize = 200;
 
 /// One line that says which solver fails how on `script`, and which does not.
@@ -158,7 +159,7 @@ fn show_model(model: &Model) -> String {
 }
 
 fn show_script(heading: &str, PrintedScript { dialect, text }: &PrintedScript) -> String {
-    let rest = if text.len() > MOST_BYTES {
+    let rest = if text.len() > MOST_OF_SCRIPT {
         ". It is too long for this page: see the `.smt2` files beside it.\n".to_owned()
     } else {
         format!(":\n\n{}", fenced("smt2", text.trim_end()))

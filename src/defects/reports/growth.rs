@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::chain;
 use super::evidence::seconds;
+use crate::defects::excerpts::{MOST_IN_LINE, MOST_LISTED};
 use crate::defects::growth::{Chain, Growing, Law, Measured, Point};
 use crate::defects::oracle::performance::Confirmed;
 use msf_smt::smtlib::dialect::Dialect;
@@ -18,11 +19,8 @@ use msf_support::text::shortened;
 pub(crate) const PROGRAM: &str = "grow.py";
 /// The same with the user's words, if that one has others.
 pub(crate) const PRIVATE_PROGRAM: &str = "private-grow.py";
-/// A table shows the smallest size, and so many of the largest.
-const MOST_ROWS: usize = 7;
 /// It shows the memory if that grows by so many megabytes.
 const LEAST_MEGABYTES: u64 = 200;
-const LONGEST_BRIEF: usize = 80;
 
 /// The fields are the keys of `cause.growth` in `report.json`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -73,7 +71,7 @@ impl GrowthReport {
     pub(crate) fn in_brief(&self) -> String {
         match self.growing_part.as_str() {
             "" => assertions_in_brief(&self.example),
-            part => shortened(part, LONGEST_BRIEF),
+            part => shortened(part, MOST_IN_LINE),
         }
     }
 
@@ -131,7 +129,7 @@ impl GrowthReport {
 
     /// The times, and then the chain.
     fn tables(&self, target: &str, reference: &str) -> String {
-        let skipped = self.sizes.len().saturating_sub(MOST_ROWS).max(1);
+        let skipped = self.sizes.len().saturating_sub(MOST_LISTED).max(1);
         let rows = self.sizes.iter().take(1).chain(self.sizes.iter().skip(skipped));
 
         let mut times = Table::of(rows)

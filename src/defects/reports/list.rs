@@ -256,7 +256,7 @@ impl List {
 
         let mut table = Table::of(self.distinct_findings())
             .left("finding", name)
-            .left("wrong answer, invalid model or crash", |it| {
+            .left("what is wrong", |it| {
                 let excuse = it.excuse.as_ref().map(|excuse| format!(" ({excuse})"));
                 plain_cell(&(it.because.clone() + &excuse.unwrap_or_default()))
             })

@@ -4,6 +4,7 @@ use std::fmt::{self, Write};
 
 use super::explanation::where_time_goes;
 use super::{DefectReport, Evidence, Member, PatternReport, evidence};
+use crate::defects::excerpts::MOST_OF_FURTHER_SCRIPT;
 use crate::defects::explain::variants::Variant;
 use crate::defects::explain::{Advice, WhereTime};
 use crate::defects::known;
@@ -12,9 +13,6 @@ use crate::defects::oracle::comparison::{Comparison, Conclusion};
 use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, code, fenced, plain, plain_cell};
 use msf_support::number::counted;
-
-/// A script as it was found is shown up to this many bytes. It lies beside the report in any case.
-const MOST_SHOWN: usize = 4096;
 
 const NO_REFERENCE: &str = "This shows **no defect**, because no quick reference was named or \
                             found. The script may be hard for every solver, and its reduction may \
@@ -57,7 +55,7 @@ impl DefectReport {
         out += &explanations(self.versions_to_show().as_ref(), self.where_time_goes.as_ref());
         // A string cannot fail to be written to.
         let _ = self.write_members(&mut out);
-        if self.as_found.text != self.script && self.as_found.text.len() <= MOST_SHOWN {
+        if self.as_found.text != self.script && self.as_found.text.len() <= MOST_OF_FURTHER_SCRIPT {
             out += &evidence::as_found(&self.as_found);
         }
         out
@@ -114,7 +112,7 @@ impl DefectReport {
         for example in &self.examples {
             let state = if example.reduced { "" } else { " (not reduced)" };
             let _ = writeln!(out, "\n{}{state}: {}.", plain(&example.name), example.symptom);
-            if (1..=MOST_SHOWN).contains(&example.text.len()) {
+            if (1..=MOST_OF_FURTHER_SCRIPT).contains(&example.text.len()) {
                 let _ = write!(out, "\n{}", fenced("smt2", example.text.trim_end()));
             }
         }

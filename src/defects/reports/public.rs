@@ -2,13 +2,12 @@
 
 use super::DefectReport;
 use super::growth::GrowthReport;
+use crate::defects::excerpts::MOST_OF_FURTHER_SCRIPT;
 use msf_smt::anonymous::Renaming;
 use msf_solvers::solver::answer::Answer;
 
 /// The private file beside a report that says which new word stands for which of the user's.
 pub(crate) const PRIVATE_NAMES: &str = "private-names.tsv";
-/// A rewrite of more bytes would crowd out the rest of an issue.
-const MOST_OF_REWRITE: usize = 2 << 10;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Public {
@@ -96,7 +95,9 @@ impl DefectReport {
 
         if let Some(location) = &mut defect.cause.location {
             let is_original = matches!(self.public, Public::Original);
-            location.rewrites.retain(|it| is_original && it.concat().len() <= MOST_OF_REWRITE);
+            location
+                .rewrites
+                .retain(|it| is_original && it.concat().len() <= MOST_OF_FURTHER_SCRIPT / 2);
         }
         defect
     }

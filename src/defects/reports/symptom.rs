@@ -1,7 +1,7 @@
 //! The words for each symptom.
 
 use super::evidence::seconds;
-use crate::defects::oracle::all_commands::computes;
+use crate::defects::oracle::commands::computes;
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::performance::Confirmed;
 use msf_smt::smtlib::expression::expression_length;

@@ -17,7 +17,7 @@ mod tests;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::event::{Dismissal, Fact, Setting};
+use super::event::Setting;
 use super::examine::Work;
 use super::signature::{Pairing, Signature};
 use crate::defects::cause::MissingRewrites;
@@ -37,9 +37,9 @@ use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::settings::OptionChange;
 
-/// CPU time for which a reduced script is sampled. It does not depend on the limit, so that stacks
-/// of different runs compare.
-pub(super) const SAMPLED: Duration = Duration::from_millis(250);
+/// Runs that the narrowing of one script, or the search for its cure, may take.
+const MOST_CHECKS: usize = 24;
+
 /// Against another version, a pattern or the reduction of a small script may take so many limits.
 const ENOUGH_LIMITS: f64 = 4.0;
 
@@ -126,26 +126,6 @@ pub(super) struct Fit {
     is_gradual: bool,
     /// Whether it is a user's proof. A `sat` example would show another problem than theirs.
     stays_unsat: bool,
-}
-
-/// What a step has found out about a candidate.
-#[derive(Debug)]
-pub(super) struct Finding {
-    pub(super) fact: Fact,
-    /// Parts of the candidate that are slow for another cause. They become candidates too.
-    pub(super) parts: Vec<Script>,
-}
-
-impl From<Fact> for Finding {
-    fn from(fact: Fact) -> Self {
-        Finding { fact, parts: Vec::new() }
-    }
-}
-
-impl From<Dismissal> for Finding {
-    fn from(why: Dismissal) -> Self {
-        Fact::Dismissed(why).into()
-    }
 }
 
 impl<'a> Analysis<'a> {

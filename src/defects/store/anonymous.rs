@@ -1,7 +1,6 @@
 //! The copy of a defect's script that has none of the user's words. It follows from the script, so
 //! the store keeps only what the solvers have shown on it.
 
-use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use super::entry::Entry;
@@ -12,14 +11,6 @@ use msf_smt::anonymous::Renaming;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_support::digest::half_of;
-
-/// The result of running the solvers on a copy.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Anonymised {
-    /// Of the copy, so that the result is never taken for that of a later form.
-    pub(super) digest: String,
-    pub(super) shows_defect: bool,
-}
 
 pub(super) struct Anonymous {
     /// Of a template, its small example.

@@ -2,74 +2,17 @@
 //! range of numbers, and the defects have the lowest.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::{Path, PathBuf};
-
-use serde::{Deserialize, Serialize};
+use std::path::Path;
 
 use super::entry::Entry;
-use super::event::{Event, Fact, Found, Origin, Stored};
-use super::place::Place;
+use super::event::{Candidate, Event, Fact, Found};
+use super::folder::{Folder, SCRIPT};
 use super::state::Store;
-use super::views::SCRIPT;
-use crate::defects::reports::candidate::SearchResult;
-use msf_support::storage::{names, rendered};
 
-/// A slow script, as the search hands it over.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Candidate {
-    /// The script's number and its structural class. After damage to a run's log, the number alone
-    /// may be another script's.
-    #[serde(rename = "individual")]
-    pub(crate) bred_as: (u32, String),
-    pub(crate) script: Stored,
-    /// The script as the target reads it.
-    pub(crate) text: String,
-    pub(crate) search: SearchResult,
-    #[serde(default)]
-    pub(crate) origin: Origin,
-    /// Whether the search has no seeds.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) is_generated: bool,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) place: Option<Place>,
-}
-
-/// A numbered folder of a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum Folder {
-    Candidate(u32),
-    Defect(u32),
-}
-
-impl Folder {
-    /// Those that are in the run at `root`, the candidates first.
-    pub(super) fn list(root: &Path) -> impl Iterator<Item = Folder> + use<> {
-        let numbers = |name: &str| {
-            rendered::list(&root.join(name)).filter_map(|(name, _)| name.parse::<u32>().ok())
-        };
-        let candidates = numbers(names::CANDIDATES).map(Folder::Candidate);
-        candidates.chain(numbers(names::DEFECTS).map(Folder::Defect))
-    }
-
-    pub(crate) fn number(self) -> u32 {
-        let (Folder::Candidate(number) | Folder::Defect(number)) = self;
-        number
-    }
-
-    pub(crate) fn name(self) -> String {
-        format!("{:03}", self.number())
-    }
-
-    pub(crate) fn path(self, root: &Path) -> PathBuf {
-        let kind =
-            if matches!(self, Folder::Defect(_)) { names::DEFECTS } else { names::CANDIDATES };
-        root.join(kind).join(self.name())
-    }
-
-    fn give_name(self, found: &mut Found, root: &Path) {
-        found.name = self.name();
-        found.path = self.path(root).join(SCRIPT).display().to_string();
+impl Found {
+    fn name_after(&mut self, folder: Folder, root: &Path) {
+        self.name = folder.name();
+        self.path = folder.path(root).join(SCRIPT).display().to_string();
     }
 }
 
@@ -102,7 +45,7 @@ impl Store {
             ..Found::default()
         };
         let folder = Folder::Candidate(number);
-        folder.give_name(&mut found, &self.root);
+        found.name_after(folder, &self.root);
         self.last_folder = self.last_folder.max(number);
 
         let arrived = &self.entries[self.fixed_entries..];
@@ -170,7 +113,7 @@ impl Store {
             if let Some(folder) =
                 entry.folder.or_else(|| of_script.get(&entry.found.part_of.unwrap_or(id)).copied())
             {
-                folder.give_name(&mut entry.found, &self.root);
+                entry.found.name_after(folder, &self.root);
             }
         }
     }

@@ -3,21 +3,21 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use super::anonymous::Anonymised;
-use super::candidates::Folder;
 use super::event::{
-    Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Origin, Reduced, Setting,
-    Stored, Tried,
+    Anonymised, Dismissal, Explained, Fact, Form, Found, Judgement, LearnedPattern, Origin,
+    Reduced, Setting, Tried,
 };
+use super::folder::Folder;
 use super::place::Outline;
-use super::probable_causes::Ballot;
 use super::signature::Signature;
+use super::stored::Stored;
 use crate::defects::cause::{Culprit, Diagnosis, Robustness};
 use crate::defects::explain::Location;
 use crate::defects::growth::Growing;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::judge::Symptom;
-use crate::defects::oracle::performance::{Confirmed, RunRow};
+use crate::defects::oracle::ledger::RunRow;
+use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::support::Support;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::Doubt;
@@ -314,4 +314,13 @@ impl Entry {
             signature.doubt = doubt;
         }
     }
+}
+
+/// What the examined candidates say of one that is not examined.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Ballot {
+    /// The most alike ones with their distances, the nearest first; `None` until it is compared.
+    pub(super) voters: Option<Vec<(f32, usize)>>,
+    /// The one whose result it probably shares.
+    pub(super) like: Option<usize>,
 }

@@ -4,13 +4,13 @@
 use std::time::Duration;
 
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Deserializer, Serialize};
 
-use super::anonymous::Anonymised;
-use super::answers::AnswerFact;
-use super::candidates::{Candidate, Folder};
+use super::folder::Folder;
 use super::place::Place;
 use super::signature::Signature;
+use super::stored::Stored;
+use super::suspect::AnswerFact;
 use crate::defects::cause::{Culprit, Diagnosis, Onset};
 use crate::defects::explain::stacks::Shares;
 use crate::defects::explain::variants::Variant;
@@ -19,15 +19,14 @@ use crate::defects::growth::Growing;
 use crate::defects::known::{self, Trial};
 use crate::defects::matrix::Matrix;
 use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::ledger::RunRow;
 use crate::defects::oracle::machine::Machine;
-use crate::defects::oracle::performance::{Confirmed, NotConfirmed, Reason, RunRow, Verdict};
+use crate::defects::oracle::performance::{Confirmed, NotConfirmed, Reason, Verdict};
 use crate::defects::oracle::support::Support;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
 use crate::defects::reports::{Conditions, Doubt, Evidence};
 use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::smtlib::parser::{ParseError, ParseOptions, parse, parse_keeping, parse_lenient};
-use msf_smt::smtlib::printer::PrintError;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 
@@ -90,39 +89,6 @@ impl Setting {
     /// A script as the target reads it.
     pub(crate) fn text(&self, script: &Script) -> String {
         script.to_text(self.dialect).unwrap_or_default()
-    }
-}
-
-/// A script, stored as SMT-LIB 2.6, which spells every operator.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Stored(pub(crate) Script);
-
-impl Stored {
-    pub(super) fn read(text: &str, dialect: Dialect) -> Result<Self, ParseError> {
-        let options = ParseOptions { dialect: Some(dialect) };
-        let script = parse(text, "its script", &options)
-            .or_else(|_| parse_lenient(text, "its script", &options))
-            .or_else(|_| parse_keeping(text, "its script", options).map(|(script, _)| script));
-        script.map(Stored)
-    }
-
-    /// Fails if the script declares the name of an operator that it also uses.
-    pub(super) fn print(&self) -> Result<String, PrintError> {
-        self.0.to_text(Dialect::SmtLib26)
-    }
-}
-
-/// The store dismisses a candidate that cannot be printed, and keeps the text of its file.
-impl Serialize for Stored {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.print().unwrap_or_default().serialize(serializer)
-    }
-}
-
-impl<'de> Deserialize<'de> for Stored {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let text = String::deserialize(deserializer)?;
-        Stored::read(&text, Dialect::SmtLib26).map_err(serde::de::Error::custom)
     }
 }
 
@@ -415,4 +381,32 @@ fn if_readable<'de, D: Deserializer<'de>, T: DeserializeOwned>(
     deserializer: D,
 ) -> Result<Option<T>, D::Error> {
     serde_json::Value::deserialize(deserializer).map(|json| serde_json::from_value(json).ok())
+}
+
+/// A slow script, as the search hands it over.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Candidate {
+    /// The script's number and its structural class. After damage to a run's log, the number alone
+    /// may be another script's.
+    #[serde(rename = "individual")]
+    pub(crate) bred_as: (u32, String),
+    pub(crate) script: Stored,
+    /// The script as the target reads it.
+    pub(crate) text: String,
+    pub(crate) search: SearchResult,
+    #[serde(default)]
+    pub(crate) origin: Origin,
+    /// Whether the search has no seeds.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_generated: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) place: Option<Place>,
+}
+
+/// The result of running the solvers on a copy.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Anonymised {
+    /// Of the copy, so that the result is never taken for that of a later form.
+    pub(super) digest: String,
+    pub(super) shows_defect: bool,
 }

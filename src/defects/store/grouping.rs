@@ -10,10 +10,11 @@ use super::signature::Signature;
 use crate::defects::cause::Clue;
 use msf_support::order::Order;
 
-/// The scripts that a defect's report shows.
-const MOST_EXAMPLES: usize = 5;
-/// So many scripts are reduced for one rank. A reduction can lose what a script has promised.
-const TRIES_FOR_RANK: usize = 3;
+/// The scripts that a defect's report shows. No more are reduced to get a better report.
+pub(super) const MOST_EXAMPLES: usize = 5;
+/// So many scripts are reduced for one confirmation or rank. A reduction can lose what a script has
+/// promised.
+pub(super) const TRIES: usize = 3;
 /// A candidate is compared with so many reduced scripts of a cause, beside the known and the
 /// bisected ones. A merge of runs has thousands.
 const MOST_COMPARED: usize = 24;
@@ -93,7 +94,7 @@ impl Cause {
             let Some(rank) = entry.merit().map(|it| it.rank) else { return false };
             entry.promises_regression()
                 && (reported.doubt().is_some() || Some(rank) < reported_rank)
-                && tried.iter().filter(|&&it| it <= rank).count() < TRIES_FOR_RANK
+                && tried.iter().filter(|&&it| it <= rank).count() < TRIES
         };
         self.unreduced_ids().filter(|&id| is_better(&entries[id])).collect()
     }

@@ -6,12 +6,13 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use super::answers::{Source, Suspect, name_incident};
-use super::candidates::Candidate;
 use super::entry::Entry;
-use super::event::{Dismissal, Fact, Form, Found, Origin, Reduced, Stored};
+use super::event::{Candidate, Dismissal, Fact, Form, Found, Origin, Reduced};
+use super::hearings::name_incident;
 use super::probable_causes::{MOST_PROBABLE, choose_varied};
 use super::state::Store;
+use super::stored::Stored;
+use super::suspect::{Source, Suspect};
 use crate::defects::growth::Growing;
 use crate::defects::known::Pattern;
 use crate::defects::oracle::judge::digest_script;

@@ -5,11 +5,13 @@ use std::collections::BTreeSet;
 use parking_lot::Mutex;
 
 use super::entry::Entry;
-use super::event::{Fact, Judgement, Stored};
+use super::event::{Fact, Judgement};
 use super::examine::{Depth, Examine, Runs, Work};
+use super::stored::Stored;
 use crate::defects::cause::Robustness;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::performance::{Reason, RunRow, Verdict};
+use crate::defects::oracle::ledger::RunRow;
+use crate::defects::oracle::performance::{Reason, Verdict};
 use crate::defects::oracle::support::Support;
 use crate::defects::reports::Evidence;
 use msf_smt::smtlib::canonical::canonical_hash;

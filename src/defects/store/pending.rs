@@ -3,15 +3,15 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::ProbableMembers;
 use super::anonymous::Anonymous;
 use super::entry::Entry;
 use super::event::Origin;
 use super::examine::Examine;
-use super::grouping::Cause;
+use super::grouping::{Cause, MOST_EXAMPLES, TRIES};
 use super::link::Link;
 use super::plan::Plan;
 use super::probable_causes::Area;
-use super::reuse::ProbableMembers;
 use super::signature::Signature;
 use super::state::Store;
 use super::steps::{Occasion, Step, Uncertainty};
@@ -23,13 +23,6 @@ use msf_support::order::Order;
 /// Scripts from `--known` that are narrowed for each cause before it is confirmed. A night leaves
 /// thousands.
 const MOST_KNOWN: usize = 16;
-/// Reduced scripts of a cause that are tried for a confirmation before it is left to spare time.
-const CONFIRM_TRIES: usize = 3;
-/// Reduced scripts of a cause after which no further one is reduced to get a better report.
-const MOST_REDUCED: usize = 5;
-/// Reduced scripts after which none is reduced for a further example. Scripts that were reduced as
-/// new causes can join a cause, and reach [`MOST_REDUCED`] by themselves.
-const MOST_REDUCED_FOR_EXAMPLES: usize = 10;
 /// A cause with so many examined scripts seldom hides another.
 const ENOUGH_MEMBERS: usize = 8;
 /// Candidates are about equally unusual within one of so many grades.
@@ -232,9 +225,9 @@ impl Pending<'_> {
                 refuted.flat_map(Cause::unreduced_ids).chain(store.without_cause()).collect()
             }
             Occasion::Example => {
-                // A reduction can change an example's symptom, so that another takes its place.
-                let open =
-                    store.defects().filter(|it| it.reduced.len() < MOST_REDUCED_FOR_EXAMPLES);
+                // A reduction can change an example's symptom, so that another takes its place. And
+                // scripts that were reduced as new causes can join this one.
+                let open = store.defects().filter(|it| it.reduced.len() < 2 * MOST_EXAMPLES);
                 let examples = open.flat_map(|it| it.further_examples(&store.entries));
                 examples.filter(|&id| self.entry(id).reduced.is_none()).collect()
             }
@@ -261,8 +254,7 @@ impl Pending<'_> {
             let entry = self.entry(id);
             let is_alike =
                 |it: &Signature| entry.signature().is_some_and(|own| it.has_change_of(own));
-            entry.found.place.is_none()
-                || strayed.iter().filter(|it| is_alike(it)).count() < CONFIRM_TRIES
+            entry.found.place.is_none() || strayed.iter().filter(|it| is_alike(it)).count() < TRIES
         };
 
         let failed = self.store.causes().filter(|cause| self.needs_reduced_script(cause));
@@ -276,7 +268,7 @@ impl Pending<'_> {
             (entry.judged.is_some() || entry.dismissed.is_some()) && !entry.is_confirmed()
         };
         cause.key.is_some()
-            && cause.reduced.len() < CONFIRM_TRIES
+            && cause.reduced.len() < TRIES
             && cause.reduced_ids().all(|id| has_failed(self.entry(id)))
     }
 
@@ -312,7 +304,7 @@ impl Pending<'_> {
         seen.extend(cause.key.iter().flat_map(|key| &key.operators));
 
         let wants_sufficient = cause.known.is_none()
-            && cause.reduced.len() < MOST_REDUCED
+            && cause.reduced.len() < MOST_EXAMPLES
             && !self.entry(cause.best).has_sufficient_rewrite();
         let is_doubtful = |&&(id, link): &&(usize, Link)| match link {
             _ if link.is_by(Clue::Operators) => operators(id).any(|it| !seen.contains(it)),

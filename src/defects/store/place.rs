@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::signature::Signature;
 use crate::defects::cause::operators::{BASIC, applications, is_specific};
 use crate::defects::cause::{Clues, Match, Operators, compare};
-use crate::defects::explain::stacks::Jaccard;
+use crate::defects::explain::stacks::{HOT, Jaccard};
 use crate::defects::explain::{Component, Frames};
 use crate::defects::oracle::needs::Need;
 use crate::defects::oracle::theory::Theory;
@@ -21,8 +21,6 @@ use msf_support::markdown::code;
 
 /// A run with fewer samples has reached its limit of work at once, and they show only its end.
 const LEAST_SAMPLES: u64 = 8;
-/// The few samples of a short run do not measure a lower share, in per cent.
-const LEAST_SHARE: u8 = 10;
 /// The weights of a script's features. A connective counts only for what a cause needs.
 const SPECIFIC_WEIGHT: u8 = 3;
 const BASIC_WEIGHT: u8 = 1;
@@ -159,7 +157,8 @@ impl Profile {
     }
 
     fn of_shares(shares: impl IntoIterator<Item = (String, u8)>) -> Self {
-        let measured = shares.into_iter().filter(|&(_, share)| share >= LEAST_SHARE);
+        // The few samples of a short run measure only the hot functions.
+        let measured = shares.into_iter().filter(|&(_, share)| f64::from(share) >= 100.0 * HOT);
         Profile::of(measured.map(|(name, share)| (hash(&name), share)))
     }
 

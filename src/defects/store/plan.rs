@@ -1,8 +1,8 @@
 //! How the budget is divided: which steps may begin now, and in which order.
 
+use super::ProbableMembers;
 use super::entry::Entry;
 use super::examine::Examine;
-use super::reuse::ProbableMembers;
 use super::state::Store;
 use super::steps::{Hearing, Occasion, Step, Uncertainty};
 use crate::defects::reports::expenses::Purpose;

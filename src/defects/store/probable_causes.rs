@@ -14,12 +14,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::entry::Entry;
+use super::entry::{Ballot, Entry};
 use super::event::{Dismissal, Origin};
 use super::grouping::{Cause, Grouping};
 use super::signature::Signature;
 use crate::defects::cause::operators::{is_predicate, is_specific};
 use crate::defects::explain::Component;
+use crate::defects::hunt::unchecked::QUORUM;
 use crate::defects::oracle::theory::Theory;
 use msf_support::order::Order;
 
@@ -27,9 +28,6 @@ use msf_support::order::Order;
 pub(super) const MOST_PROBABLE: usize = 50;
 /// The examined candidates that vote on a candidate.
 const VOTERS: usize = 8;
-/// A script that shows no regression must not hide one, so it takes so many of them to give another
-/// a probable cause.
-const QUORUM: usize = 3;
 /// A dismissed script needs no operators that could be compared, so it counts only this near.
 const NEAR: f32 = 0.7;
 /// Keeps the vote of an equal script finite.
@@ -52,15 +50,6 @@ pub(super) enum Area {
     },
     /// A probe is stuck in its costly context, whatever rewrite is lost.
     Probes,
-}
-
-/// What the examined candidates say of one that is not examined.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Ballot {
-    /// The most alike ones with their distances, the nearest first; `None` until it is compared.
-    voters: Option<Vec<(f32, usize)>>,
-    /// The one whose result it probably shares.
-    like: Option<usize>,
 }
 
 /// The examined candidates of each area.

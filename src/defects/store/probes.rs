@@ -6,7 +6,7 @@ mod contexts;
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::examine::{Examine, Work, start_threads};
+use super::examine::{Examine, Rewrite, Work, start_threads};
 use super::masking::{declarations, without_cause};
 use super::signature::Signature;
 use super::state::Store;
@@ -212,15 +212,6 @@ impl Prober {
         probes.order_by_key(Script::tokens);
         Ok(probes)
     }
-}
-
-/// A term of a script, and what only the reference simplifies it to.
-#[derive(Debug)]
-pub(crate) struct Rewrite {
-    pub(super) operator: &'static str,
-    pub(super) script: Script,
-    pub(super) term: TermId,
-    pub(super) result: TermId,
 }
 
 impl Rewrite {

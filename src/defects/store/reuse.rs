@@ -5,7 +5,9 @@ use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use super::probable_causes::choose_varied;
-use super::{Dismissal, Entry, Fact, Found, Session, Source, Store, Stored, Suspect, import};
+use super::{
+    Dismissal, Entry, Fact, Found, ProbableMembers, Session, Source, Store, Stored, Suspect, import,
+};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::storage::{RecordError, names};
@@ -15,17 +17,6 @@ const KEPT_PROBABLE: usize = 3;
 /// It keeps the stack samples of so many runs. They are a store's largest facts, and a report needs
 /// only those of one reduced script, which a short run gives again.
 const RUNS_WITH_STACKS: usize = 16;
-
-/// What a triage does with the candidates to which their runs have given a probable cause.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum ProbableMembers {
-    /// It examines them after all others.
-    #[default]
-    Checked,
-    /// It takes over their probable causes, and keeps only the names of most. A cluster's night has
-    /// too many for anything else.
-    Counted,
-}
 
 /// The inputs of a triage.
 #[derive(Debug, Default)]

@@ -14,14 +14,13 @@ use std::time::Duration;
 use rustc_hash::FxBuildHasher;
 
 use super::analysis::{Analysis, Fit};
-use super::answers::{self, Suspect};
 use super::entry::Entry;
 use super::event::{Explained, Fact, Setting};
-use super::examine::{Depth, Error, Examine, Panel, Runs, Work};
-use super::probes::Rewrite;
+use super::examine::{Depth, Error, Examine, Panel, Rewrite, Runs, Work};
 use super::signature::Pairing;
 use super::state::Store;
 use super::steps::Step;
+use super::suspect::{Source, Suspect};
 use crate::defects::builds::Builds;
 use crate::defects::explain::explainer::Explainer;
 use crate::defects::explain::{Frames, Sampler, WhereTime};
@@ -29,6 +28,7 @@ use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::evidence::Inputs;
+use crate::defects::oracle::judge::thresholds::FEW_FORMS;
 use crate::defects::oracle::judge::{self, Judge, RunLog, Symptom, Thresholds};
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::{ConfirmSettings, Confirmed, Verdict};
@@ -43,10 +43,6 @@ use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::Version;
 use widening::Widening;
-
-/// Random seeds of a first confirmation, which should be quick. Spare time extends it to the whole
-/// profile.
-const FIRST_SEEDS: u32 = 4;
 
 /// The solvers of a session.
 #[derive(Debug)]
@@ -163,7 +159,7 @@ impl Session {
     }
 
     fn first_limits(&self) -> ConfirmSettings {
-        ConfirmSettings { runs: 1, seeds: FIRST_SEEDS, ..self.limits }
+        ConfirmSettings { runs: 1, seeds: FEW_FORMS, ..self.limits }
     }
 
     /// Whether a store is of these builds. A library, or the program behind a wrapper, can change
@@ -181,7 +177,7 @@ impl Session {
         };
 
         let has_recovered = |suspect: &Suspect| {
-            matches!(suspect.source, answers::Source::Step(Suspicion::Crash))
+            matches!(suspect.source, Source::Step(Suspicion::Crash))
                 && suspect.script().is_ok_and(|script| {
                     judge.run(&self.target, &script, limit).is_ok_and(|it| it.is_solved())
                 })

@@ -4,23 +4,25 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use super::answers::{Answers, Source, Suspect};
-use super::candidates::Folder;
+use super::answers::Answers;
 use super::entry::Entry;
 use super::event::{Dismissal, Event, Fact, Found, Origin, Setting, Tried};
+use super::folder::Folder;
 use super::grouping::{Cause, Grouping};
 use super::probable_causes::ProbableCauses;
 use super::signature::Signature;
 use super::steps::Step;
-use super::views::Witnesses;
+use super::suspect::{Source, Suspect};
 use crate::defects::reports::expenses::{Expense, Purpose};
-use msf_support::number::counted;
 use msf_support::storage::json_lines::{self, Unsaved};
 use msf_support::storage::{RecordError, names};
 
 /// A search stops probing for a defect that it has met so often, and for a cause without a good
 /// reduced script after three times that.
 const OFTEN: usize = 4;
+
+pub(super) const ADVICE: &str =
+    "restore the file, or remove it to go on from the scripts in the folders";
 
 /// The candidates of one run or triage, and their causes.
 #[derive(Clone, Debug)]
@@ -83,15 +85,13 @@ impl Store {
         }
     }
 
-    /// The store in a folder, if it has one. Nothing is written, so another process may work there.
-    pub(crate) fn read(folder: &Path) -> Result<Option<Self>, RecordError> {
+    /// What the file in a folder has, if there is one.
+    pub(super) fn read_file(folder: &Path) -> Result<Option<Self>, RecordError> {
         let path = folder.join(names::STORE);
-        let advice = "restore the file, or remove it to go on from the scripts in the folders";
-        let witnesses = Witnesses::read(folder);
         let existed = path.is_file();
-        let (events, saved) = json_lines::read::<Event>(&path, advice)?;
+        let (events, saved) = json_lines::read::<Event>(&path, ADVICE)?;
         let damaged = |line: usize, why: &str| {
-            RecordError::damaged(&path, format!("line {line}: {why}; {advice}"))
+            RecordError::damaged(&path, format!("line {line}: {why}; {ADVICE}"))
         };
 
         let mut store = match events.first() {
@@ -120,15 +120,7 @@ impl Store {
 
         store.name_by_folders();
         store.group();
-
-        let lost = witnesses.find_lost(&store);
-        let Some(first) = lost.first() else { return Ok(Some(store)) };
-        let why = format!(
-            "it has lost the records of {}, beginning with {}; {advice}",
-            counted(lost.len(), "folder"),
-            first.display()
-        );
-        Err(RecordError::damaged(&path, why))
+        Ok(Some(store))
     }
 
     fn apply(&mut self, event: Event) {

@@ -95,3 +95,14 @@ impl Step {
         }
     }
 }
+
+/// What a triage does with the candidates to which their runs have given a probable cause.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum ProbableMembers {
+    /// It examines them after all others.
+    #[default]
+    Checked,
+    /// It takes over their probable causes, and keeps only the names of most. A cluster's night has
+    /// too many for anything else.
+    Counted,
+}

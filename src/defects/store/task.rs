@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use super::answers::{AnswerFact, Suspect};
 use super::entry::Entry;
-use super::event::{Dismissal, Event, Fact, Found, Origin, Stored};
+use super::event::{Dismissal, Event, Fact, Found, Origin};
 use super::examine::{Error, Examine, Panel, Work, start_threads};
 use super::plan::Plan;
 use super::state::Store;
 use super::steps::{Hearing, Occasion, Step};
+use super::stored::Stored;
+use super::suspect::{AnswerFact, Suspect};
 use crate::defects::hunt::findings::Findings;
 use crate::defects::hunt::jury::Jury;
 use crate::defects::hunt::{InternalError, Tally};

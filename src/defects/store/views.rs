@@ -10,12 +10,12 @@ mod losses;
 mod own;
 mod run;
 
+pub(crate) use super::folder::SCRIPT;
 pub(crate) use crate::defects::reports::list::{CLUSTERS, List, REPORT, locate_report};
 pub(crate) use answers::HuntFolder;
 pub(crate) use candidate::{count_probable, count_unreduced, count_with_cause};
 pub(crate) use files::{OF_ALL_DEFECTS, causes_in, pages, withdrawn_in, write_triage};
 
-pub(super) use losses::Witnesses;
 pub(crate) use run::{RunFolders, Tally};
 
 /// The list of a triage, for people and for programs.
@@ -29,7 +29,6 @@ pub(crate) const ISSUE: &str = "issue.md";
 pub(crate) const EXAMPLES: &str = "witnesses";
 /// A varied sample of the scripts that probably have the defect's cause.
 pub(crate) const PROBABLE: &str = "probable";
-pub(crate) const SCRIPT: &str = "instance.smt2";
 /// In the folders of a run only.
 pub(crate) const RECORD: &str = "defect.json";
 pub(crate) const RUNS: &str = "runs.csv";

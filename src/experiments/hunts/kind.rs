@@ -3,10 +3,13 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use super::{Defect, HuntSettings, Hunts};
+use super::Hunts;
 use crate::defects::hunt::kept::MOST_LIMITS;
 use crate::experiments::compute::HUNTS;
-use crate::experiments::kind::{Estimate, ExperimentKind};
+use crate::experiments::defect::Defect;
+use crate::experiments::estimate::Estimate;
+use crate::experiments::hunt_settings::HuntSettings;
+use crate::experiments::kind::ExperimentKind;
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::tables::{Choice, Tables};
 use crate::experiments::task::TaskRun;

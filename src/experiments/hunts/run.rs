@@ -9,10 +9,11 @@ use anyhow::Context;
 
 use super::external::Reducer;
 use super::shown::{Asked, Shown};
-use super::{Hunts, ReducerChoice, ours, rediscovered};
+use super::{Hunts, ours, rediscovered};
 use crate::defects::hunt::outcome::names;
 use crate::defects::reduce::property::Meter;
 use crate::defects::reduce::strategy::Strategy;
+use crate::experiments::hunt_settings::ReducerChoice;
 use crate::experiments::task::{HuntOrder, TaskRun};
 use crate::experiments::{ExperimentFolder, HuntRun, Task};
 use crate::fuzzing::record::copy;

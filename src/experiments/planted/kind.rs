@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use super::binary::Binary;
 use super::{Begun, Planted, names};
-use crate::experiments::kind::{Estimate, ExperimentKind};
+use crate::experiments::estimate::Estimate;
+use crate::experiments::kind::ExperimentKind;
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::scored;
 use crate::experiments::tables::{Choice, Tables};

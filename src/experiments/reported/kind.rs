@@ -4,7 +4,8 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::{OUTCOMES, Reported};
-use crate::experiments::kind::{Estimate, ExperimentKind};
+use crate::experiments::estimate::Estimate;
+use crate::experiments::kind::ExperimentKind;
 use crate::experiments::plan_file::PlanFile;
 use crate::experiments::scored;
 use crate::experiments::tables::{Choice, Tables};

@@ -83,8 +83,8 @@ impl FuzzRun<'_> {
         // What came after the search of a run that is resumed stands until something else comes
         // after it.
         let (aftermath, afterwards_seconds) = self.recorder.afterwards();
-        let counts_lines = !self.setup.lines.file_of_slot.is_empty();
-        let members_have_lines = counts_lines && !self.setup.has_partial_counts();
+        let counts_lines = self.setup.counts_lines();
+        let members_have_lines = self.setup.counts_each_script();
         // A replay runs nothing whose speed could be told.
         let rate = if reason == StopReason::Replayed {
             0.0

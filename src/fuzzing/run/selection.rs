@@ -63,7 +63,7 @@ impl FuzzRun<'_> {
         }
         self.state.keep_survivors(contenders, &ranked);
         self.state.end_generation();
-        let row = statistics::generation_row(&self.state, self.setup.config, &rows, &ranked);
+        let row = statistics::generation_row(&self.state, &self.setup, &rows, &ranked);
         self.state.note_mean_t_score(row.mean_t_score, generation);
         self.record_generation(&rows, &row, batch.cut_short.is_some())?;
         tracing::info!(

@@ -124,6 +124,14 @@ impl Setup<'_> {
         self.code.is_some()
     }
 
+    pub(super) fn counts_lines(&self) -> bool {
+        !self.lines.file_of_slot.is_empty()
+    }
+
+    pub(super) fn counts_each_script(&self) -> bool {
+        self.counts_lines() && !self.has_partial_counts()
+    }
+
     /// Tells the user, and the log.
     pub(super) fn warn(&self, note: &str) {
         tracing::warn!(target: TOLD, "{note}");

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use super::population::{Known, Member};
+use super::setup::Setup;
 use super::state::State;
 use crate::defects::oracle::candidate::{Failing, failing};
-use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::{EvaluationRow, GenerationRow};
 use crate::fuzzing::search::hypervolume::hypervolume;
 use crate::fuzzing::search::nsga2::Ranked;
@@ -70,10 +70,11 @@ pub(super) fn hypervolume_of_population(population: &[Member], limit: Duration) 
 /// The row of the generation that has just ended.
 pub(crate) fn generation_row(
     state: &State,
-    config: &RunConfig,
+    setup: &Setup<'_>,
     rows: &[EvaluationRow],
     ranked: &[Ranked],
 ) -> GenerationRow {
+    let config = setup.config;
     let population = &state.population;
     let crowding: Vec<f64> = population
         .iter()
@@ -95,11 +96,15 @@ pub(crate) fn generation_row(
         mean_target_seconds: mean(population, |known| known.target_seconds(config.limit)),
         mean_complexity: mean(population, |known| known.evaluated.complexity as f64),
         min_complexity: evaluations().map(|it| it.complexity).min().unwrap_or(0),
-        mean_lines: mean(population, |known| known.lines() as f64),
-        total_lines: state.archive.covered_lines() as u64,
+        mean_lines: setup
+            .counts_each_script()
+            .then(|| mean(population, |known| known.lines() as f64)),
+        total_lines: setup.counts_lines().then(|| state.archive.covered_lines() as u64),
         mean_crowding: (!crowding.is_empty())
             .then(|| crowding.iter().sum::<f64>() / crowding.len() as f64),
-        hypervolume: hypervolume_of_population(population, config.limit),
+        hypervolume: setup
+            .counts_each_script()
+            .then(|| hypervolume_of_population(population, config.limit)),
         timeouts: timeouts(population, config.slow_after()),
         candidates: state.totals.candidates,
         solver_seconds: state.totals.solver_seconds,

@@ -160,7 +160,7 @@ impl FuzzRun<'_> {
         }
         self.state.keep_survivors(contenders, &ranked);
         self.state.generation = Some(generation);
-        let row = statistics::generation_row(&self.state, config, rows, &ranked);
+        let row = statistics::generation_row(&self.state, &self.setup, rows, &ranked);
         self.state.note_mean_t_score(row.mean_t_score, generation);
         Ok(self.recorder.close_generation(generation, rows.len(), (!has_row).then_some(&row))?)
     }

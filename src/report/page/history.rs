@@ -1,5 +1,7 @@
 //! The table of a history.
 
+use std::path::Path;
+
 use maud::{Markup, html};
 
 use super::markdown::render_report;
@@ -20,17 +22,24 @@ pub(super) fn render(history: &History<'_>) -> Markup {
         .column("cause", |it| Cell::html(prose(&it.first().title)))
         .column("came in night", came)
         .column("fixed in night", |it| Cell::tight(it.fixed.map_or("", |night| &night.name)))
-        .column("decision", |it| Cell::html(html! { @if let Some(it) = it.decision { (render_decision(it)) } }))
+        .column("decision", |it| {
+            Cell::html(html! { @if let Some(it) = it.decision { (render_decision(it)) } })
+        })
         .below(|it| {
             let place = |it: &Sighting<'_>| format!("{} of night {}", it.name, it.night.name);
             let places: Vec<String> = it.sightings.iter().map(place).collect();
             html! {
                 span.quiet { "Found as " (places.join(", ")) "." }
-                @for file in [REPORT, names::REPORT] { (render_report(&it.first().folder.join(file))) }
+                (render_reports(&it.first().folder))
             }
         });
 
     html! { @if history.causes.is_empty() { p { "No night has found a defect." } } @else { (table) } }
+}
+
+/// The report in the folder of a defect or finding.
+pub(super) fn render_reports(folder: &Path) -> Markup {
+    html! { @for file in [REPORT, names::REPORT] { (render_report(&folder.join(file))) } }
 }
 
 pub(super) fn render_decision(decision: &Decision) -> Markup {

@@ -11,6 +11,7 @@ mod reach;
 mod rerun;
 mod smt;
 mod table;
+pub(super) mod triages;
 mod verdict;
 
 use std::collections::BTreeSet;

@@ -347,9 +347,8 @@ fn render_arms(study: &Study) -> Markup {
                 spread(0, |run| mean(run, |row| Some(row.lines_covered? as f64))),
             );
     }
-    let hypervolume = |run: &Run| {
-        Some(run.generations.last().filter(|_| run.has_lines_of_scripts())?.hypervolume)
-    };
+    let hypervolume =
+        |run: &Run| run.generations.last().filter(|_| run.has_lines_of_scripts())?.hypervolume;
     let candidates = |run: &Run| Some(of_runs(std::slice::from_ref(run)).0.len() as f64);
     let table = table
         .column("mean t-score [s]", spread(3, |run| mean(run, |row| Some(row.t_score))))

@@ -72,7 +72,7 @@ const QUANTITIES: [Quantity; 5] = [
         title: "Lines of the target covered so far",
         axis: "lines covered by the run [lines]",
         meaning: "Lines of the target that any script of the run executed.",
-        of: Of::Generation(|row| row.total_lines as f64),
+        of: Of::Generation(|row| row.total_lines.unwrap_or(0) as f64),
         is_counted_by: |run| run.total_lines().is_some(),
         against: Against::SolverTime,
         from_zero: false,
@@ -83,7 +83,7 @@ const QUANTITIES: [Quantity; 5] = [
         axis: "hypervolume [1000 lines]",
         meaning: "The volume that the population dominates in the three objectives; a larger one \
                   means a better front.",
-        of: Of::Generation(|row| row.hypervolume),
+        of: Of::Generation(|row| row.hypervolume.unwrap_or(0.0)),
         is_counted_by: Run::has_lines_of_scripts,
         against: Against::SolverTime,
         from_zero: false,

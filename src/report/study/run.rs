@@ -206,7 +206,7 @@ impl Run {
 
     /// Lines that any script covered so far; none without counts.
     pub(crate) fn total_lines(&self) -> Option<u64> {
-        let last = self.generations.last().map(|row| row.total_lines);
+        let last = self.generations.last().and_then(|row| row.total_lines);
         self.summary.as_ref().map_or(last, |summary| summary.total_lines).filter(|lines| *lines > 0)
     }
 

@@ -120,12 +120,18 @@ fn uses_from_below(parent: &[&str], file: &str) -> Vec<String> {
     let order = declared(file);
     assert!(order.len() > 3, "{file} lists its modules: {order:?}");
     let is_within = |path: &[String]| path.len() > parent.len() && path[..parent.len()] == *parent;
-    let place = |path: &[String]| order.iter().position(|name| *name == path[parent.len()]);
+    let exports: Vec<Vec<String>> =
+        code(&source(file)).split(" use ").skip(1).flat_map(paths).collect();
+    let place = |path: &[String]| {
+        let name = &path[parent.len()];
+        let export = exports.iter().find(|it| it.last() == Some(name) && order.contains(&it[0]));
+        order.iter().position(|it| it == export.map_or(name, |path| &path[0]))
+    };
     let mut wrong = Vec::new();
     for path in rust_files("") {
         let own = module(&path);
         let Some(own) = is_within(&own).then(|| place(&own)).flatten() else { continue };
-        // An item of the parent may come from any of its modules.
+        // An item that the parent defines may come from any of its modules.
         let is_below =
             |used: &&Vec<String>| is_within(used) && place(used).is_none_or(|used| used > own);
         for used in used(&path).iter().filter(is_below) {
@@ -153,9 +159,15 @@ fn within_a_folder_a_module_uses_only_those_above_it() {
     for name in ["smt", "solvers"] {
         assert_eq!(uses_from_below(&[name], &format!("{name}/lib.rs")), Vec::<String>::new());
     }
-    for folder in ["defects", "fuzzing", "commands", "fuzzing/run"] {
+    for folder in
+        ["defects", "fuzzing", "commands", "fuzzing/run", "defects/store", "defects/cause"]
+    {
         let parent: Vec<&str> = folder.split('/').collect();
         assert_eq!(uses_from_below(&parent, &format!("{folder}.rs")), Vec::<String>::new());
+    }
+    for name in ["oracle", "hunt"] {
+        let wrong = uses_from_below(&["defects", name], &format!("defects/{name}/mod.rs"));
+        assert_eq!(wrong, Vec::<String>::new());
     }
 }
 

@@ -11,7 +11,7 @@ use crate::commands::job::recorded::read_labels;
 use crate::commands::job::users_script::Reader;
 use crate::defects::guard::suite::{self, Files};
 use crate::defects::guard::test::Test;
-use crate::defects::oracle::all_commands::asks_anything;
+use crate::defects::oracle::commands::asks_anything;
 use crate::defects::results::{Part, PathKind, parts_at, scripts_at};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;

@@ -4,10 +4,13 @@ use std::time::{Duration, Instant};
 
 use super::display::Display;
 use super::record::Begun;
+use crate::defects::hunt::Tally;
 use crate::defects::hunt::findings::Fact;
+use crate::defects::hunt::found::Found;
 use crate::defects::hunt::jury::Jury;
 use crate::defects::hunt::outcome::Outcome;
-use crate::defects::hunt::{Ended, Found, Keeper, State, Tally};
+use crate::defects::hunt::plan::Keeper;
+use crate::defects::hunt::progress::{Ended, State};
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::reports::Conditions;
 use crate::defects::store::views::HuntFolder;

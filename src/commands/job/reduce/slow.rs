@@ -8,11 +8,11 @@ use super::summary::Summary;
 use super::{Goal, Reduced, Workshop};
 use crate::commands::job::reference::ReferenceSearch;
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::all_commands::stuck_query;
 use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use crate::defects::oracle::judge::thresholds::{allow_for_noise, clearly_within};
 use crate::defects::oracle::judge::{Judge, Symptom};
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::Ended;
 use crate::defects::reduce::property::{
     Keeping, Robustness, Slow, SlowSettings, not_quick, refusal,

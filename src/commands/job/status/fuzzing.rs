@@ -52,8 +52,9 @@ pub(super) fn read(folder: &Path) -> Result<Standing, RecordError> {
         told.best_t_score = last.max_t_score;
         told.front = last.front_size;
         told.solver_seconds = last.solver_seconds;
-        told.lines = Some(last.total_lines).filter(|lines| *lines > 0);
-        let before = generations.iter().rev().nth(RECENT).map_or(0, |row| row.total_lines);
+        told.lines = last.total_lines.filter(|lines| *lines > 0);
+        let before =
+            generations.iter().rev().nth(RECENT).and_then(|row| row.total_lines).unwrap_or(0);
         told.new_lines = told
             .lines
             .filter(|_| generations.len() > RECENT)

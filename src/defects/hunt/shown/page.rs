@@ -3,8 +3,9 @@
 use std::fmt::Write;
 
 use super::Shown;
+use crate::defects::excerpts::MOST_OF_FURTHER_SCRIPT;
 use crate::defects::hunt::findings::Details;
-use crate::defects::hunt::report::{Remarks, markdown};
+use crate::defects::hunt::shown::report::{Remarks, markdown};
 use crate::defects::hunt::witness::Witness;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::FindingKind;
@@ -21,9 +22,6 @@ use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_solvers::solver::tactic;
 use msf_support::markdown::{fenced, plain};
-
-/// A longer script is not repeated for the solvers that read another text.
-const MOST_REPEATED: usize = 4096;
 
 impl Shown<'_> {
     pub(in crate::defects::hunt) fn guilty<'p>(
@@ -87,8 +85,8 @@ impl Shown<'_> {
         for testimony in &self.testimonies {
             let prover = provers.iter().find(|it| it.name() == testimony.solver);
             let text = prover.and_then(|prover| as_given(&self.script, *prover, testimony).ok());
-            if let Some(text) =
-                text.filter(|text| Some(text) != own.as_ref() && text.len() <= MOST_REPEATED)
+            if let Some(text) = text
+                .filter(|text| Some(text) != own.as_ref() && text.len() <= MOST_OF_FURTHER_SCRIPT)
             {
                 others.entry(text).or_default().push(&testimony.solver);
             }

@@ -1,8 +1,8 @@
 //! The page of a finding without the user's words.
 
 use super::Shown;
-use crate::defects::hunt::Found;
-use crate::defects::hunt::report::Remarks;
+use crate::defects::hunt::found::Found;
+use crate::defects::hunt::shown::report::Remarks;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::suspicion::Grown;

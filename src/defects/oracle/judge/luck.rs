@@ -5,8 +5,8 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use super::thresholds::still_slower_than;
+use super::whole::run_whole;
 use super::{Judge, Result, Run};
-use crate::defects::oracle::all_commands::run_whole;
 use crate::defects::oracle::candidate::failing;
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::forms::Form;

@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::thresholds::{MUCH_MEMORY, REFERENCE_SHARE};
+use super::thresholds::MUCH_MEMORY;
+use crate::defects::oracle::candidate::REFERENCE_SHARE;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::solver::answer::Answer;

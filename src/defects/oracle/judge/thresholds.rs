@@ -2,21 +2,21 @@
 
 use std::time::Duration;
 
-/// The reference must answer within this part of the limit: a tenth.
-pub(crate) const REFERENCE_SHARE: u32 = 10;
+use crate::defects::oracle::candidate::REFERENCE_SHARE;
+
 /// A target that takes so many bytes, and ten times the reference's, has a defect even if it
 /// answers.
 pub(crate) const MUCH_MEMORY: u64 = 1_000_000_000;
 
 /// Short times are mostly noise, so this is added to the quicker one before the two factors below.
-const NOISE_SECONDS: f64 = 0.1;
+pub(crate) const NOISE_SECONDS: f64 = 0.1;
 /// A solver is slower if it takes so many times as long.
 const SLOWER_FACTOR: f64 = 3.0;
 /// It stays slower while it takes so many times as long. With one factor for both, noise would
 /// take back every second verdict near it.
-const STAYS_SLOWER_FACTOR: f64 = 2.0;
+pub(crate) const STAYS_SLOWER_FACTOR: f64 = 2.0;
 /// A trial gets so many times what the reference takes, so that noise is no failure.
-const TRIAL_FACTOR: f64 = 4.0;
+pub(crate) const TRIAL_FACTOR: f64 = 4.0;
 /// A reduced script must fail for so many times the time that its confirmation asks for.
 const MARGIN_FACTOR: f64 = 1.2;
 
@@ -24,11 +24,14 @@ const MARGIN_FACTOR: f64 = 1.2;
 const SHORTEST_GROWTH: Duration = Duration::from_secs(1);
 
 /// A short run gets the limit divided by this.
-const SHORT_SHARE: u32 = 4;
+pub(crate) const SHORT_SHARE: u32 = 4;
 pub(crate) const SHORTEST_RUN: Duration = Duration::from_millis(125);
 /// A form gets the confirm limit divided by this, so that four add a quarter to one run.
 const FORM_SHARE: u32 = 16;
-const SHORTEST_FORM: Duration = Duration::from_millis(250);
+/// Below this, the solver's start is a good part of a run. So no form, look or sample gets less.
+pub(crate) const SHORTEST_LIMIT: Duration = Duration::from_millis(250);
+/// A quick test tries so many other seeds, names or orders.
+pub(crate) const FEW_FORMS: u32 = 4;
 
 /// The time beyond which a solver is slower than one that takes so many seconds.
 pub(crate) fn slower_than(seconds: f64) -> Duration {
@@ -106,7 +109,7 @@ impl Thresholds {
 
     /// The limit of each form in a confirmation's test for luck.
     pub(crate) fn form_limit(self, reference_seconds: f64) -> Duration {
-        let share = (self.confirm_limit / FORM_SHARE).max(SHORTEST_FORM);
+        let share = (self.confirm_limit / FORM_SHARE).max(SHORTEST_LIMIT);
         share.min(self.short_limit()).max(self.beyond(reference_seconds)).min(self.confirm_limit)
     }
 

@@ -9,6 +9,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::NO_QUERY;
+use crate::defects::reduce::size::MANY_TOKENS;
 use crate::defects::reduce::slicing::has_many_assertions;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::runtime::ran_out;
@@ -65,7 +66,6 @@ impl RunLimit {
 
 /// A candidate of a large query gets twice the time of the last accepted one, and this.
 const QUICK_MARGIN: Duration = Duration::from_millis(30);
-const MANY_TOKENS: u64 = 2000;
 
 /// The property that the target answers as it does, and the reference too.
 #[derive(Debug)]

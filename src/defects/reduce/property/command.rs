@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use super::{Judgement, Meter, Property, Rigour};
+use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::oracle::OracleError;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
@@ -19,8 +20,6 @@ use msf_support::duration::round_seconds;
 const SCRIPT: &str = "instance.smt2";
 /// Where the file's name goes in the command, instead of at its end.
 const PLACE: &str = "{}";
-/// Lines of the program's standard error that are kept.
-const SAID_LINES: usize = 5;
 
 /// The property that a program ends as it ended for the input.
 #[derive(Debug)]
@@ -92,7 +91,7 @@ impl<'a> ExitCode<'a> {
 
     /// The first lines that the command wrote to standard error for the input.
     pub(crate) fn said(&self) -> String {
-        self.said.lines().take(SAID_LINES).collect::<Vec<_>>().join("\n")
+        self.said.lines().take(MOST_LISTED).collect::<Vec<_>>().join("\n")
     }
 
     /// How the command ends for a script, and what it says on standard error; `None` if the dialect

@@ -3,21 +3,16 @@
 
 use std::ops::Deref;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
 
 use parking_lot::Mutex;
 
 use super::{Judgement, Property, Rigour};
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::judge::thresholds::{SHORTEST_LIMIT, allow_for_noise};
 use crate::defects::oracle::judge::{Judge, Run};
 use crate::defects::oracle::prover::Prover;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
-
-/// A look gives a solver that must answer so many times what the input took, and the least time at
-/// least.
-const PATIENCE: f64 = 3.0;
-const LEAST_TIME: Duration = Duration::from_millis(250);
 
 type Result<T> = std::result::Result<T, OracleError>;
 type Test<'a> = Box<dyn Fn(&Script, Rigour) -> Result<bool> + Sync + 'a>;
@@ -40,14 +35,13 @@ impl<'a> Condition<'a> {
         judge: Judge<'a>,
     ) -> Self {
         let whole = on_input.limit;
-        let look =
-            Duration::from_secs_f64(PATIENCE * on_input.seconds()).max(LEAST_TIME).min(whole);
+        let look = allow_for_noise(on_input.seconds()).max(SHORTEST_LIMIT).min(whole);
 
         let condition = Condition::new(move |script, rigour| {
             let limit = if rigour == Rigour::Look { look } else { whole };
             Ok(rigour.judge(judge).run(&*prover, script, limit)?.is_solved())
         });
-        Condition { is_always_tested: (look <= LEAST_TIME).into(), ..condition }
+        Condition { is_always_tested: (look <= SHORTEST_LIMIT).into(), ..condition }
     }
 }
 

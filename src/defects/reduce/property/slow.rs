@@ -16,7 +16,9 @@ use super::{Judgement, Meter, Property, Rigour};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::{REFERENCE_SHARE, is_quick};
 use crate::defects::oracle::forms::Form;
-use crate::defects::oracle::judge::thresholds::allow_for_noise;
+use crate::defects::oracle::judge::thresholds::{
+    SHORT_SHARE, SHORTEST_LIMIT, TRIAL_FACTOR, allow_for_noise,
+};
 use crate::defects::oracle::judge::{Judge, RunLog, Source, Symptom, Thresholds};
 use crate::defects::oracle::prover::{Prover, Question};
 use msf_smt::smtlib::script::Script;
@@ -26,13 +28,6 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
 pub(crate) use lack::{not_quick, refusal, tells_of_failed_run};
-
-/// Looks begin with this part of the limit, unless the settings say otherwise.
-const FIRST_SHARE: u32 = 4;
-/// The shortest look: below it, starting the solver is a good part of its time.
-const SHORTEST_LOOK: Duration = Duration::from_millis(250);
-/// A look below that must still be so many times the reference's run.
-const LEAST_RATIO: f64 = 4.0;
 
 /// After trusted looks have taken so many limits, the next round ends with a milestone, so that a
 /// stop loses little.
@@ -74,7 +69,7 @@ impl SlowSettings {
             robustness: None,
             status: None,
             check_models: false,
-            look_share: FIRST_SHARE,
+            look_share: SHORT_SHARE,
         }
     }
 }
@@ -124,7 +119,7 @@ impl<'a> Slow<'a> {
             share,
             unsettled_looks: AtomicU32::new(0),
             has_held: false.into(),
-            shortest_look: SHORTEST_LOOK,
+            shortest_look: SHORTEST_LIMIT,
             symptom: Symptom::NoAnswer,
             has_reference: true,
             log: None,
@@ -288,7 +283,7 @@ impl Property for Slow<'_> {
             return Ok(Judgement::Fails);
         };
         let seconds = quick.cpu_seconds;
-        let beyond_reference = Duration::from_secs_f64(LEAST_RATIO * seconds).min(SHORTEST_LOOK);
+        let beyond_reference = Duration::from_secs_f64(TRIAL_FACTOR * seconds).min(SHORTEST_LIMIT);
         let limit = match rigour {
             Rigour::Look => self.look().max(beyond_reference),
             Rigour::Whole => self.thresholds().reduction_limit(seconds),
@@ -302,7 +297,7 @@ impl Property for Slow<'_> {
                 Judgement::Fails
             });
         }
-        if self.shortest_look < SHORTEST_LOOK {
+        if self.shortest_look < SHORTEST_LIMIT {
             let fitted = allow_for_noise(seconds) + self.shortest_look / 4;
             self.reference_look.get_or_init(|| fitted.min(self.settings.reference_limit));
         }

@@ -10,24 +10,20 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::failing;
 use crate::defects::oracle::forms::Form;
 use crate::defects::oracle::judge::Judge;
-use crate::defects::oracle::judge::thresholds::clearly_within;
+use crate::defects::oracle::judge::thresholds::{
+    FEW_FORMS, SHORTEST_LIMIT, TRIAL_FACTOR, clearly_within,
+};
 use crate::defects::oracle::prover::Prover;
 use msf_smt::operator::perturbation::{renamed, shuffled};
 use msf_smt::smtlib::script::{Command, Script};
 use msf_solvers::solver::process::Interrupt;
 use msf_support::order::Order;
 
-/// Forms of each change. They are the first ones of `matrix --perturb`.
-const FORMS: u32 = 4;
 /// So many forms must be answered, and so many not. With one, a reduction would keep a rare
 /// accident.
 const OF_EACH: usize = 2;
 /// A quick check ends if so many forms agree.
 const AGREEING: usize = 6;
-/// A quick check gives a form so many times what the answered ones took, but at least the shortest
-/// limit.
-const QUICK_FACTOR: f64 = 4.0;
-const SHORTEST: Duration = Duration::from_millis(250);
 
 #[derive(Debug)]
 pub(crate) struct Unstable<'a> {
@@ -54,7 +50,7 @@ impl<'a> Unstable<'a> {
 
     fn limit(&self, rigour: Rigour) -> Duration {
         let Quick { seconds, margin } = *self.quick.lock();
-        let quick = (QUICK_FACTOR * seconds).max(SHORTEST.as_secs_f64()) * margin;
+        let quick = (TRIAL_FACTOR * seconds).max(SHORTEST_LIMIT.as_secs_f64()) * margin;
         if rigour == Rigour::Look {
             Duration::from_secs_f64(quick.min(self.limit.as_secs_f64()))
         } else {
@@ -71,7 +67,7 @@ impl Property for Unstable<'_> {
     ) -> Result<Vec<usize>, OracleError> {
         let core =
             |form: &Script| self.meter.unsat_core([self.target], form, self.limit, interrupt);
-        for number in 1..=FORMS {
+        for number in 1..=FEW_FORMS {
             // A renaming keeps the positions of the assertions.
             let of_renamed = core(&renamed(script, number))?;
             if !of_renamed.is_empty() {
@@ -105,7 +101,7 @@ impl Property for Unstable<'_> {
         let mut answered = Vec::new();
         let mut failed = 0;
         for (done, form) in
-            std::iter::once(Form::ORIGINAL).chain(Form::all(FORMS, self.target)).enumerate()
+            std::iter::once(Form::ORIGINAL).chain(Form::all(FEW_FORMS, self.target)).enumerate()
         {
             if rigour == Rigour::Look && done >= AGREEING && (answered.is_empty() || failed == 0) {
                 break;

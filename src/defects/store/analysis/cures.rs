@@ -4,20 +4,16 @@
 use std::collections::VecDeque;
 
 use super::diagnosis::Baseline;
-use super::{Analysis, Result};
+use super::{Analysis, MOST_CHECKS, Result};
 use crate::defects::cause::{Diagnosis, Robustness};
 use crate::defects::oracle::forms::Form;
+use crate::defects::oracle::judge::thresholds::FEW_FORMS;
 use crate::defects::oracle::procedures::{other_procedures, turn_off_passes};
 use crate::defects::store::signature::Signature;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::settings::OptionChange;
 use msf_support::order::Order;
-
-/// Sets of options that are tried on one script.
-const MOST_TRIALS: usize = 24;
-/// A cure must also hold on so many other seeds or orders.
-const FORMS: u32 = 4;
 
 impl Analysis<'_> {
     /// The changed default, or else the new switch, that cures a script.
@@ -33,7 +29,7 @@ impl Analysis<'_> {
         changes.order_by_key(|change| change.kind);
         let mut sets: VecDeque<_> = changes.chunk_by(|one, other| one.kind == other.kind).collect();
 
-        for _ in 0..MOST_TRIALS {
+        for _ in 0..MOST_CHECKS {
             let Some(set) = sets.pop_front() else { break };
             let arguments: Vec<&str> = set.iter().map(|it| it.argument.as_str()).collect();
             if let [change] = set {
@@ -110,7 +106,7 @@ impl Analysis<'_> {
             return Ok(false);
         }
 
-        for number in 1..=FORMS {
+        for number in 1..=FEW_FORMS {
             let form = Form::testing_luck(number, target.as_ref());
             if !answers(target.as_ref(), form)? && answers(baseline.reference, form)? {
                 return Ok(false);

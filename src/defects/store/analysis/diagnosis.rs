@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use super::onset::Scan;
-use super::{Analysis, Finding, Result};
+use super::{Analysis, Result};
 use crate::defects::cause::{Diagnosis, Onset, Robustness};
 use crate::defects::explain::{Component, LONGEST_SAMPLE};
 use crate::defects::oracle::OracleError;
@@ -14,6 +14,7 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::to_query;
 use crate::defects::oracle::verification::{Trust, Verifiers};
 use crate::defects::reduce::property::not_quick;
+use crate::defects::store::examine::Finding;
 use crate::defects::store::signature::Pairing;
 use crate::defects::store::{Dismissal, Entry, Fact};
 use msf_smt::smtlib::script::Script;

@@ -1,13 +1,15 @@
 //! Finds the commands, assertions and operators that a candidate needs. That takes far fewer runs
 //! than a reduction.
 
-use super::{Analysis, Finding, IsSlow, Result};
+use super::{Analysis, IsSlow, MOST_CHECKS, Result};
 use crate::defects::cause::operators::{Operators, is_specific};
 use crate::defects::known::{Numbers, neutralised};
+use crate::defects::oracle::all_commands::stuck_query;
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
-use crate::defects::oracle::queries::stuck_query;
 use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
+use crate::defects::reduce::size::MANY_TOKENS;
+use crate::defects::store::examine::Finding;
 use crate::defects::store::masking::{masked, pieces, with_assertions};
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact, Form, Stored};
@@ -16,12 +18,6 @@ use msf_smt::operator::normal::{OPENINGS, opened};
 use msf_smt::operator::objectives::with_defined_objectives;
 use msf_smt::smtlib::script::Script;
 use msf_support::note;
-
-/// Checks that one candidate may take to drop assertions. A reduction does the rest.
-const MOST_CHECKS: usize = 24;
-/// A user's query with more is not narrowed if a diagnosis says which cause it has. Narrowing would
-/// take a minute and leave most of it to the reducer.
-const MOST_TOKENS: u64 = 1000;
 
 struct Narrowed {
     script: Script,
@@ -91,7 +87,7 @@ impl Analysis<'_> {
             return Ok(Fact::Narrowed(Box::new(form)).into());
         }
 
-        if let Some(query) = query.as_ref().filter(|it| it.tokens() > MOST_TOKENS)
+        if let Some(query) = query.as_ref().filter(|it| it.tokens() > MANY_TOKENS)
             && let Some(diagnosed) = entry.signature().filter(|it| it.diagnosis.is_some())
             && diagnosed.rewrites.is_empty()
         {

@@ -5,7 +5,7 @@ use super::onset::Scan;
 use super::{Analysis, Result};
 use crate::defects::cause::Robustness;
 use crate::defects::explain::KeptCause;
-use crate::defects::oracle::queries::stuck_query;
+use crate::defects::oracle::all_commands::stuck_query;
 use crate::defects::reduce::property::{Condition, Keeping, Rigour};
 use crate::defects::store::Entry;
 use crate::defects::store::signature::{Pairing, Signature};

@@ -6,14 +6,16 @@ use std::time::Duration;
 use super::narrowing::drop_unneeded_commands;
 use super::onset::Scan;
 use super::query::restore_diagnosis;
-use super::{Analysis, Finding, Result, SAMPLED};
+use super::{Analysis, Result};
 use crate::defects::cause::operators::{Operators, has_named};
 use crate::defects::explain::stacks::Shares;
 use crate::defects::known::{Modulo, Pattern};
 use crate::defects::oracle::judge::Source;
+use crate::defects::oracle::judge::thresholds::SHORTEST_LIMIT;
 use crate::defects::reduce::concatenations::flattened;
 use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
 use crate::defects::reduce::{Ended, Reduction, reduce};
+use crate::defects::store::examine::Finding;
 use crate::defects::store::signature::{Pairing, Signature};
 use crate::defects::store::{Dismissal, Entry, Fact, Form, Reduced, Stored};
 use msf_smt::smtlib::script::Script;
@@ -182,7 +184,7 @@ impl Analysis<'_> {
         } else {
             let sampled = self.solvers.sample_target(
                 &script,
-                SAMPLED.min(self.thresholds.limit),
+                SHORTEST_LIMIT.min(self.thresholds.limit),
                 self.work,
             )?;
             shares = sampled.stacks.unwrap_or_default().shares();

@@ -5,10 +5,10 @@ use std::time::Duration;
 use super::Session;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::judge::thresholds::slower_than;
 use crate::defects::oracle::judge::{Difference, Judge, Strength};
-use crate::defects::oracle::performance::{
-    ConfirmSettings, Confirmation, Confirmed, RunRow, Verdict,
-};
+use crate::defects::oracle::ledger::RunRow;
+use crate::defects::oracle::performance::{ConfirmSettings, Confirmation, Confirmed, Verdict};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::store::analysis::SolverAccess;
 use crate::defects::store::entry::Entry;
@@ -16,11 +16,6 @@ use crate::defects::store::examine::{Depth, Runs, Work};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::SAFE_MODE;
 use msf_solvers::solver::process::Interrupt;
-
-/// On a copy with other words, the reference may take so many times its time, and so many further
-/// seconds.
-const REFERENCE_FACTOR: f64 = 3.0;
-const REFERENCE_NOISE: f64 = 0.1;
 
 impl Session {
     pub(super) fn confirm(
@@ -66,8 +61,7 @@ impl Session {
         let judge = self.judge(work);
 
         let reference = self.references.named(&confirmed.reference).prover();
-        let seconds = REFERENCE_FACTOR * confirmed.reference_seconds() + REFERENCE_NOISE;
-        let answered = judge.run(reference, copy, Duration::from_secs_f64(seconds))?;
+        let answered = judge.run(reference, copy, slower_than(confirmed.reference_seconds()))?;
         if answered.timed.answer != confirmed.answer {
             return Ok((!answered.says_nothing()).then_some(false));
         }

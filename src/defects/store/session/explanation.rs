@@ -7,9 +7,8 @@ use crate::defects::explain::explainer::Explainer;
 use crate::defects::explain::{Advice, LONGEST_SAMPLE, Location, Query, WhereTime, variants};
 use crate::defects::matrix::{Matrix, Measure, Subject, Verdict};
 use crate::defects::oracle::comparison::Comparison;
-use crate::defects::oracle::judge::thresholds::clearly_within;
+use crate::defects::oracle::judge::thresholds::{SHORTEST_LIMIT, clearly_within};
 use crate::defects::oracle::prover::Prover;
-use crate::defects::store::analysis::SAMPLED;
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::Explained;
 use crate::defects::store::examine::{Error, Work};
@@ -26,7 +25,7 @@ impl Session {
             Location::of_giving_up(target)
         } else {
             let reference = self.references.first().unwrap_or(target);
-            let limit = self.thresholds(work).short_limit().max(SAMPLED);
+            let limit = self.thresholds(work).short_limit().max(SHORTEST_LIMIT);
             Location::of(script, target, reference, &self.sampler, limit, meter, interrupt)?
         };
         location.add_counters(script, target, meter, interrupt)?;

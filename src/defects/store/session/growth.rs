@@ -6,25 +6,25 @@ use std::time::Duration;
 use super::Session;
 use crate::defects::explain::{Location, variants};
 use crate::defects::growth::{Demand, Growing, Series, SolverTimer, recognise};
-use crate::defects::oracle::OracleError;
 use crate::defects::oracle::candidate::Failing;
 use crate::defects::oracle::judge::Source;
 use crate::defects::oracle::judge::thresholds::clearly_within;
+use crate::defects::oracle::ledger::RunRow;
 use crate::defects::oracle::performance::{
-    self, ConfirmSettings, Confirmed, NotConfirmed, Reason, RunRow, Verdict,
+    ConfirmSettings, Confirmed, NotConfirmed, Reason, Verdict,
 };
 use crate::defects::oracle::profile::SeedProfile;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::verification::Verification;
+use crate::defects::oracle::{OracleError, ledger};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::Evidence;
 use crate::defects::store::analysis::SolverAccess;
 use crate::defects::store::entry::Entry;
-use crate::defects::store::event::{
-    Dismissal, Explained, Fact, Form, Judgement, Origin, Reduced, Stored,
-};
+use crate::defects::store::event::{Dismissal, Explained, Fact, Form, Judgement, Origin, Reduced};
 use crate::defects::store::examine::{Examine, Work};
 use crate::defects::store::steps::Step;
+use crate::defects::store::stored::Stored;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::runtime::ran_out;
 use msf_solvers::solver::process::Interrupt;
@@ -230,7 +230,7 @@ impl Session {
         };
 
         let quick = thresholds.repeated_growth_reference_limit();
-        let mut runs = vec![run(performance::Step::Reference(0), self.reference(), quick)?];
+        let mut runs = vec![run(ledger::Step::Reference(0), self.reference(), quick)?];
         let answer = runs[0].timed.answer.clone();
         if !answer.is_solved() {
             return refuse(Reason::ReferenceNotQuick(answer), runs);
@@ -238,7 +238,7 @@ impl Session {
 
         let limit = thresholds.growth_limit(runs[0].timed.cpu_seconds);
         for number in 0..count {
-            let row = run(performance::Step::Confirm(number), &self.target, limit)?;
+            let row = run(ledger::Step::Confirm(number), &self.target, limit)?;
             let ending = (!ran_out(&row.timed, limit)).then(|| row.timed.answer.clone());
             runs.push(row);
             if let Some(ending) = ending {

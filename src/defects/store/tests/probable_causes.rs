@@ -2,7 +2,7 @@
 
 use super::super::pending::Pending;
 use super::super::probable_causes::choose_varied;
-use super::super::reuse::{Inputs, ProbableMembers};
+use super::super::reuse::Inputs;
 use super::super::steps::{Occasion, Uncertainty};
 use super::diagnoses::{signature, strings_since};
 use super::examiner::out_of_time;
@@ -10,6 +10,7 @@ use super::folders::candidate;
 use super::*;
 use crate::defects::explain::Frames;
 use crate::defects::explain::stacks::Stacks;
+use crate::defects::store::ProbableMembers;
 use msf_solvers::solver::answer::Answer;
 
 pub(super) const SPLIT: &str = "smt::theory_seq::split";

@@ -5,7 +5,7 @@ use crate::defects::cause::{MissingRewrites, operators};
 use msf_smt::smtlib::term::TermId;
 
 fn probes_of(script: &Script, term: TermId, result: TermId) -> Vec<Script> {
-    probes::Rewrite { operator: "", script: script.clone(), term, result }.probes()
+    examine::Rewrite { operator: "", script: script.clone(), term, result }.probes()
 }
 
 #[test]

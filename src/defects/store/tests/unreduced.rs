@@ -1,6 +1,5 @@
 //! Causes that wait for their first reduction: their order, their cost and their rows in the list.
 
-use super::super::reuse::ProbableMembers;
 use super::super::steps::{Occasion, Uncertainty};
 use super::diagnoses::{signature, strings_since};
 use super::examiner::out_of_time;
@@ -9,6 +8,7 @@ use super::*;
 use crate::defects::reduce::property::Spent;
 use crate::defects::reports::Doubt;
 use crate::defects::reports::expenses::{Expense, Purpose};
+use crate::defects::store::ProbableMembers;
 
 /// Adds a candidate that fails since this release.
 fn diagnose(store: &mut Store, atom: &str, release: &str, doubt: Option<Doubt>) -> usize {

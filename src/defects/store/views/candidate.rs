@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::list::why_dropped;
 use super::{CONFIRMATION, CONFIRMED, REPORT, RUNS, SCRIPT};
-use crate::defects::oracle::performance::RunRow;
+use crate::defects::oracle::ledger::RunRow;
 use crate::defects::reports::Reason;
 use crate::defects::reports::candidate::{
     DefectRecord, DefectState, SearchResult, candidate_report, confirmation_lines, runs_table,

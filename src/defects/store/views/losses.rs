@@ -12,12 +12,31 @@ use serde::de::IgnoredAny;
 use super::{CLUSTERS, JSON, RECORD};
 use crate::defects::reports::Conditions;
 use crate::defects::reports::candidate::DefectRecord;
+use crate::defects::store::state::ADVICE;
 use crate::defects::store::{Folder, Store};
+use msf_support::number::counted;
 use msf_support::order::Order;
-use msf_support::storage::read_json;
+use msf_support::storage::{RecordError, names, read_json};
+
+impl Store {
+    /// The store in a folder, if it has one. Nothing is written, so another process may work there.
+    pub(crate) fn read(folder: &Path) -> Result<Option<Self>, RecordError> {
+        let witnesses = Witnesses::read(folder);
+        let Some(store) = Store::read_file(folder)? else { return Ok(None) };
+
+        let lost = witnesses.find_lost(&store);
+        let Some(first) = lost.first() else { return Ok(Some(store)) };
+        let why = format!(
+            "it has lost the records of {}, beginning with {}; {ADVICE}",
+            counted(lost.len(), "folder"),
+            first.display()
+        );
+        Err(RecordError::damaged(&folder.join(names::STORE), why))
+    }
+}
 
 /// What the views beside a store show.
-pub(in crate::defects::store) struct Witnesses {
+struct Witnesses {
     folders: Vec<Folder>,
     list: Option<Listed>,
 }
@@ -39,7 +58,7 @@ struct ListedDefect {
 
 impl Witnesses {
     /// Call this before the store is read, because another process may be adding to both.
-    pub(in crate::defects::store) fn read(root: &Path) -> Self {
+    fn read(root: &Path) -> Self {
         Witnesses {
             folders: Folder::list(root).collect(),
             list: read_json(&root.join(JSON)).ok().flatten(),
@@ -47,7 +66,7 @@ impl Witnesses {
     }
 
     /// The folders of which `store` lacks the records, those of defects first.
-    pub(in crate::defects::store) fn find_lost(mut self, store: &Store) -> Vec<PathBuf> {
+    fn find_lost(mut self, store: &Store) -> Vec<PathBuf> {
         let last_defect = store.last_number();
         let filed = store.folders();
         // The store of format 4 has examined scripts but no folders, and its candidates are

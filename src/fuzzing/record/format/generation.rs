@@ -24,12 +24,13 @@ pub(crate) struct GenerationRow {
     pub mean_target_seconds: f64,
     pub mean_complexity: f64,
     pub min_complexity: u64,
-    pub mean_lines: f64,
-    /// Lines that any script of the run ever ran.
-    pub total_lines: u64,
+    /// `None` unless the lines of every script are counted, as is the hypervolume.
+    pub mean_lines: Option<f64>,
+    /// Lines that any script of the run ever ran; `None` if nothing counts lines.
+    pub total_lines: Option<u64>,
     /// Mean crowding, of those whose crowding is finite and was needed.
     pub mean_crowding: Option<f64>,
-    pub hypervolume: f64,
+    pub hypervolume: Option<f64>,
     /// Members of the population that the target did not answer within the limit.
     pub timeouts: u64,
     /// Candidates for performance defects so far.

@@ -2,8 +2,9 @@
 
 use std::fmt::Write;
 
-use super::Found;
-use super::shown::Shown;
+use super::Shown;
+use crate::defects::excerpts::MOST_OF_SCRIPT;
+use crate::defects::hunt::found::Found;
 use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
@@ -13,9 +14,6 @@ use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::template::EXAMPLE_SIZE;
 use msf_solvers::solver::answer::Answer;
 use msf_support::markdown::{Table, fenced, plain, plain_cell};
-
-/// An issue on GitHub has at most 65,536 characters.
-const MOST_SHOWN: usize = 50_000;
 
 /// What the examination of a finding adds to its page.
 #[derive(Clone, Copy, Debug, Default)]
@@ -32,7 +30,7 @@ pub(crate) struct Remarks<'a> {
 
 /// The page. `script` is the text that the guilty solver reads, and `dialect` is also that of the
 /// model that it prints.
-pub(super) fn markdown(
+pub(in crate::defects::hunt) fn markdown(
     found: &Found,
     shown: &Shown<'_>,
     script: &str,
@@ -122,7 +120,7 @@ fn show_script(script: &str, grown: Option<&Grown>) -> String {
             fenced("smt2", &template.text(EXAMPLE_SIZE).unwrap_or_default()),
             fenced("python", &template.python())
         ),
-        None if script.len() > MOST_SHOWN => {
+        None if script.len() > MOST_OF_SCRIPT => {
             format!("It has {} bytes, which are too many for an issue.\n", script.len())
         }
         None => fenced("smt2", script),

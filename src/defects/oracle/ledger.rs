@@ -7,10 +7,10 @@ use std::fmt;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
-use crate::defects::oracle::OracleError;
-use crate::defects::oracle::forms::Form;
-use crate::defects::oracle::judge::{Judge, Run};
-use crate::defects::oracle::prover::{Prover, Question};
+use super::OracleError;
+use super::forms::Form;
+use super::judge::{Judge, Run};
+use super::prover::{Prover, Question};
 use msf_solvers::evaluate::evaluation::Timed;
 
 /// What a run of a confirmation is for, in the order of the report.
@@ -108,14 +108,14 @@ impl RunRow {
 }
 
 /// The runs so far, and where new ones are delivered.
-pub(in crate::defects::oracle) struct Ledger<'a> {
-    pub(in crate::defects::oracle) judge: Judge<'a>,
+pub(super) struct Ledger<'a> {
+    pub(super) judge: Judge<'a>,
     runs: Mutex<BTreeMap<Step, RunRow>>,
     on_run: &'a (dyn Fn(&RunRow) + Sync),
 }
 
 impl<'a> Ledger<'a> {
-    pub(in crate::defects::oracle) fn new(
+    pub(super) fn new(
         judge: Judge<'a>,
         known: &[RunRow],
         on_run: &'a (dyn Fn(&RunRow) + Sync),
@@ -125,7 +125,7 @@ impl<'a> Ledger<'a> {
     }
 
     /// The run of this step: the known one, or a new one.
-    pub(in crate::defects::oracle) fn run(
+    pub(super) fn run(
         &self,
         step: Step,
         prover: &dyn Prover,
@@ -156,7 +156,7 @@ impl<'a> Ledger<'a> {
     }
 
     /// Runs this step, known or not, for the sake of its output.
-    pub(in crate::defects::oracle) fn ask(
+    pub(super) fn ask(
         &self,
         step: Step,
         prover: &dyn Prover,

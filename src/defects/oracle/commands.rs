@@ -1,0 +1,63 @@
+//! The commands of a script that are no queries, but may take a solver long.
+
+use std::borrow::Cow;
+
+use msf_smt::smtlib::script::{Command, Script};
+
+/// Whether a command is no query and changes no answer, but may take a solver long.
+pub(crate) fn computes(command: &Command) -> bool {
+    let is_any = |names: &[&str]| names.iter().any(|name| command.is_other(name));
+    matches!(command, Command::GetValue(_))
+        || (is_any(&["get-", "eval", "simplify", "apply", "check-synth", "find-synth"])
+            && !is_any(&["get-info", "get-option", "get-assertions"]))
+}
+
+/// The positions of the commands that change no answer, but may take long: those that compute, and
+/// the definitions and assertions after the last query. Some solvers simplify a term as they read
+/// it.
+pub(crate) fn further_commands(script: &Script) -> Vec<usize> {
+    let last_query = script.queries().next_back().unwrap_or(usize::MAX);
+    let is_further = |&place: &usize| {
+        let command = &script.commands[place];
+        computes(command) || (place > last_query && has_term(command))
+    };
+    (0..script.commands.len()).filter(is_further).collect()
+}
+
+fn has_term(command: &Command) -> bool {
+    matches!(command, Command::Assert(_))
+        || command.is_definition()
+        || command.is_objective()
+        || ["assert", "define-fun", "define-const"].iter().any(|name| command.is_other(name))
+}
+
+/// Whether a solver has anything to do on a script.
+pub(crate) fn asks_anything(script: &Script) -> bool {
+    script.commands.iter().any(|command| command.is_query() || computes(command))
+}
+
+/// Whether a command of the script excludes a model, which cvc5 refuses without `:produce-models`.
+pub(super) fn blocks_models(script: &Script) -> bool {
+    script.commands.iter().any(|command| command.is_other("block-model"))
+}
+
+/// The script with only those further commands that stand at these positions, which are sorted, and
+/// with the definitions and assertions before them.
+pub(crate) fn with_only<'a>(script: &'a Script, kept: &[usize]) -> Cow<'a, Script> {
+    let is_before_kept = |place: usize| kept.last().is_some_and(|&last| place < last);
+    let stays = |place: usize| {
+        kept.binary_search(&place).is_ok()
+            || (has_term(&script.commands[place]) && is_before_kept(place))
+    };
+
+    let mut dropped = further_commands(script);
+    dropped.retain(|&place| !stays(place));
+    if dropped.is_empty() {
+        return Cow::Borrowed(script);
+    }
+
+    let mut script = script.clone();
+    let mut places = 0..;
+    script.commands.retain(|_| places.next().is_some_and(|it| dropped.binary_search(&it).is_err()));
+    Cow::Owned(script)
+}
