@@ -13,13 +13,14 @@ use super::oracle::judge::thresholds::still_slower_than;
 use super::oracle::prover::{InstalledProver, Prover};
 use super::oracle::testimony::Testimony;
 use super::oracle::worth::ModelVerdict;
+use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::provision::{Cache, find_build, name_build};
 use msf_support::note;
 
 /// How the target fails on a script.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Harm {
     /// It is slow, or gives up.
     Slow,
@@ -59,11 +60,18 @@ pub(crate) struct Builds {
     target: Box<dyn Built>,
     own_name: OnceLock<Option<String>>,
     earlier: Mutex<HashMap<String, Option<Arc<dyn Built>>>>,
+    /// Many known causes have one build, and a triage writes its list often.
+    results: Mutex<HashMap<(String, u128, Harm), bool>>,
 }
 
 impl Builds {
     pub(crate) fn of(target: impl Built + 'static) -> Self {
-        Builds { target: Box::new(target), own_name: OnceLock::new(), earlier: Mutex::default() }
+        Builds {
+            target: Box::new(target),
+            own_name: OnceLock::new(),
+            earlier: Mutex::default(),
+            results: Mutex::default(),
+        }
     }
 
     pub(crate) fn target(&self) -> &dyn Prover {
@@ -79,6 +87,26 @@ impl Builds {
     pub(crate) fn find_earlier(&self, name: &str) -> Option<Arc<dyn Built>> {
         let open = || (self.name_own() != Some(name)).then(|| self.target.open_build(name))?;
         self.earlier.lock().entry(name.to_owned()).or_insert_with(open).clone()
+    }
+
+    /// Whether the earlier build of this name fails on a script too. A run that is stopped shows
+    /// nothing.
+    pub(super) fn is_old(
+        &self,
+        name: &str,
+        script: &Script,
+        harm: Harm,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> bool {
+        let key = (name.to_owned(), canonical_hash(script), harm);
+        if let Some(&fails) = self.results.lock().get(&key) {
+            return fails;
+        }
+
+        let Some(earlier) = self.find_earlier(name) else { return false };
+        let fails = self.fails_too(&*earlier, script, harm, limit, interrupt);
+        fails.inspect(|&it| _ = self.results.lock().insert(key, it)).unwrap_or(false)
     }
 
     /// Whether another solver does as badly on a script as the target.

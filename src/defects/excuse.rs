@@ -1,8 +1,7 @@
 //! Whether a known cause excuses a failure. Resemblance is not enough: the build in which that
 //! cause was judged must fail on the same scripts.
 
-use std::cell::{Cell, LazyCell, RefCell};
-use std::collections::HashMap;
+use std::cell::{Cell, LazyCell};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -26,19 +25,19 @@ pub(crate) struct Failure<'a> {
     scripts: LazyCell<Scripts, Box<dyn FnOnce() -> Scripts + 'a>>,
     /// The position of the last script that has told the target from another solver.
     telling: Cell<Option<usize>>,
-    /// Whether each earlier build that was asked has it too. Many known causes have one build.
-    is_in_build: RefCell<HashMap<String, bool>>,
 }
 
 impl<'a> Failure<'a> {
     pub(crate) fn new(identity: Identity, harm: Harm, read: impl FnOnce() -> Scripts + 'a) -> Self {
-        Failure {
-            identity,
-            harm,
-            scripts: LazyCell::new(Box::new(read)),
-            telling: Cell::new(None),
-            is_in_build: RefCell::default(),
-        }
+        Failure { identity, harm, scripts: LazyCell::new(Box::new(read)), telling: Cell::new(None) }
+    }
+
+    fn holds_for_all(&self, is_shared: impl Fn(&Script) -> bool) -> bool {
+        let Some(scripts) = &*self.scripts else { return false };
+
+        let telling = scripts.iter().position(|(_, script)| !is_shared(script));
+        self.telling.update(|last| last.max(telling));
+        telling.is_none()
     }
 
     /// The script on which only the target has failed. A reduction can slip from a new fault to an
@@ -65,15 +64,14 @@ impl Trial<'_> {
         }
 
         let builds = self.builds.filter(|_| !failure.identity.is_of_reference);
-        let named = builds.zip(known.build.as_ref());
-        let Some((earlier, name)) =
-            named.and_then(|(it, name)| Some((it.find_earlier(name)?, name)))
-        else {
-            return known.covers(&failure.identity);
-        };
-
-        let mut asked = failure.is_in_build.borrow_mut();
-        *asked.entry(name.clone()).or_insert_with(|| self.is_shared_by(&*earlier, failure))
+        match builds.zip(known.build.as_ref()) {
+            Some((builds, name)) if builds.find_earlier(name).is_some() => {
+                failure.holds_for_all(|it| {
+                    builds.is_old(name, it, failure.harm, self.limit, self.interrupt)
+                })
+            }
+            _ => known.covers(&failure.identity),
+        }
     }
 
     /// Whether a model settles a contradiction for the target: its own holds, or the reference's
@@ -101,13 +99,9 @@ impl Trial<'_> {
     /// Whether another solver fails on all its scripts too. A run that is stopped shows nothing.
     pub(crate) fn is_shared_by(self, other: &dyn Prover, failure: &Failure<'_>) -> bool {
         let Some(builds) = self.builds else { return false };
-        let Some(scripts) = &*failure.scripts else { return false };
-
-        let telling = scripts.iter().position(|(_, script)| {
+        failure.holds_for_all(|script| {
             let fails = builds.fails_too(other, script, failure.harm, self.limit, self.interrupt);
-            !fails.is_ok_and(|it| it)
-        });
-        failure.telling.update(|last| last.max(telling));
-        telling.is_none()
+            fails.is_ok_and(|it| it)
+        })
     }
 }

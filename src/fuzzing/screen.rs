@@ -47,6 +47,8 @@ use msf_solvers::solver::process::{Breakpoints, Interrupt, Pause};
 
 /// How the names begin of the seeds that earlier runs pass on. A user's seed has no slash.
 pub(crate) const INHERITED: &str = "earlier/";
+/// The same for one that the earlier run has left unconfirmed.
+pub(crate) const UNCONFIRMED: &str = "earlier/unconfirmed";
 /// The references are asked about one of so many `unsat` answers. Between versions of one solver,
 /// that also holds for `sat` answers whose model our evaluator has not confirmed.
 const SAMPLED_ONE_IN: u128 = 16;

@@ -57,7 +57,7 @@ fn each_query_gets_its_verdict_and_names_stay_text() {
     has(&compared["left_out"].to_string(), &["typo.smt2:1", "sise"]);
 
     has(&folder.read("compared/compare.csv"), &["\n'=1+1 <img src=x>,lost,unknown,"]);
-    has(&folder.read("compared/compare.md"), &["`=1+1 <img src=x>`", "<summary>2 lost"]);
+    has(&folder.read("compared/compare.md"), &["`=1+1 <img src=x>`", "## 2 regressions"]);
     let page = folder.read("compared/compare.html");
     has(&page, &["=1+1 &lt;img src=x&gt;", "id=\"scatter\"", "id=\"cdf\"", "class=\"sortable\""]);
     assert!(!page.contains("<img"));

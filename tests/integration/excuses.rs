@@ -190,7 +190,7 @@ fn a_seed_that_the_search_does_not_reach_is_no_pass() {
     story.folder.write("seeds/1/1.smt2", format!("{DECLARATIONS}(assert {TO_CODE})(check-sat)"));
     let search = "--generator seeds --seeds seeds/1 --evaluations 1 --jobs 1";
     story.run(5, &format!("fuzz {SOLVERS} {search} --fail-on-regression --out short"));
-    has(&story.folder.read("short/summary.md"), &["**No pass**", "before 1 seed"]);
+    has(&story.folder.read("short/summary.md"), &["**No pass**", "did not run 1 seed"]);
 }
 
 #[test]
@@ -245,6 +245,24 @@ fn a_slow_script_like_a_known_defect_is_new_if_the_earlier_build_answers_it() {
 
     story.build("new", &[("(mod", "LOOP")]);
     has(&story.night(1, &seeds[1..], limits), &["1 new defect", "still fails"]);
+}
+
+#[test]
+fn a_decision_covers_no_query_of_a_triage_that_its_build_answers() {
+    solver("cvc5@1.4.2");
+    let story = Story { cache: cache().folder().to_owned(), ..Story::begin() };
+    let limits = "--limit 600ms --confirm-limit 600ms";
+    story.build("new", &[(" 7)", "LOOP")]);
+    story.night(1, &["(= (mod x 7) 5)"], &format!("{limits} --no-triage"));
+    story.run(0, "mark nights/1 1 --wont-fix 'nobody needs that'");
+
+    story.build("new", &[("(mod", "LOOP")]);
+    let wider = format!("{DECLARATIONS}(assert (= (mod (+ x x) 12) 4))(check-sat)");
+    story.folder.write("seeds/1/wider.smt2", wider);
+    story.run(
+        1,
+        &format!("triage seeds/1 {SOLVERS} {limits} --budget 20s --fail-on-defect --out t"),
+    );
 }
 
 #[test]

@@ -64,9 +64,10 @@ fn add_parts(
     Ok(())
 }
 
-/// A triage keeps no build, but a release can be asked again.
+/// A triage from before format 9 names only a build that is a release.
 fn assess_triage(store: &Store) -> Standing {
-    Standing { build: name_release(&store.setting().conditions.target), ..Standing::default() }
+    let release = || name_release(&store.setting().conditions.target);
+    Standing { build: store.build().map(str::to_owned).or_else(release), ..Standing::default() }
 }
 
 fn add_file(store: &mut Store, file: &Path) -> anyhow::Result<()> {

@@ -424,6 +424,8 @@ impl Triaging<'_> {
     ) -> anyhow::Result<List> {
         if let Some(run) = &mut self.run {
             run.update(store)?;
+        } else {
+            store.note_build(self.session.builds.name_own());
         }
         // A list that shows more than the saved store would count as a loss of records.
         store.save()?;

@@ -85,6 +85,8 @@ pub(crate) enum Clue {
     HotFunction,
     SufficientRewrite,
     Release,
+    /// Which releases answer it, where no diagnosis has the first bad one.
+    Onset,
     Rewrite,
     Workaround,
     Component,
@@ -104,8 +106,12 @@ pub(super) enum Agreement {
     Equal,
     /// One has all of the other, and more that it may not need.
     Compatible,
-    /// It has all of the other, and needs more.
-    Wider,
+    /// The failure needs less than the cause, so it may be a wider fault.
+    Less,
+    /// The failure needs all that the cause needs, and more.
+    More,
+    /// Neither needs any.
+    Empty,
     /// They have a part in common.
     Near,
     Different,
@@ -126,7 +132,7 @@ impl Agreement {
 }
 
 impl Clue {
-    pub(super) const STRONGEST_FIRST: [Clue; 22] = [
+    pub(super) const STRONGEST_FIRST: [Clue; 23] = [
         Clue::Commit,
         Clue::ChangedFunction,
         Clue::Kind,
@@ -138,6 +144,7 @@ impl Clue {
         Clue::HotFunction,
         Clue::SufficientRewrite,
         Clue::Release,
+        Clue::Onset,
         Clue::Rewrite,
         Clue::Workaround,
         Clue::Component,
@@ -165,7 +172,11 @@ impl Clue {
             Clue::HotFunction => compare_samples(cause, failure),
             Clue::SufficientRewrite => compare_rewrites(cause, failure)
                 .filter(|_| cause.is_explained && failure.is_explained),
-            Clue::Release => compare_releases(cause, failure),
+            Clue::Release => {
+                Some(Agreement::of(cause.diagnosis?.first_bad == failure.diagnosis?.first_bad))
+            }
+            Clue::Onset => Some(Agreement::of(cause.onset?.agrees_with(failure.onset?)))
+                .filter(|_| cause.diagnosis.is_none() || failure.diagnosis.is_none()),
             Clue::Rewrite => compare_rewrites(cause, failure),
             Clue::Workaround => cause.find_shared_workaround(failure).map(|_| Agreement::Near),
             Clue::Component => compare_components(cause, failure),
@@ -210,11 +221,12 @@ impl<'a> Clues<'a> {
         self.rewrites.is_some_and(|it| !it.is_empty())
     }
 
-    /// Whether it needs commands, and fails with them on a script without operators.
+    /// Whether it is a wrong result that shows with its commands on a script without operators.
     fn needs_only_commands(&self) -> bool {
         let is_literal = |name: &String| name == "true" || name == "false";
 
         !self.is_unreduced
+            && self.kind.is_some_and(|Kind(_, solvers)| !solvers.is_empty())
             && self.commands.as_ref().is_some_and(|it| !it.is_empty())
             && self.operators.as_ref().is_some_and(|it| it.iter().all(is_literal))
     }
@@ -240,13 +252,6 @@ fn compare_samples(cause: &Clues<'_>, failure: &Clues<'_>) -> Option<Agreement> 
     let is_told = ours.name.is_some() || cause.operators == failure.operators;
 
     (!are_counted).then(|| Agreement::of(ours.is_same_as(theirs) && is_told))
-}
-
-fn compare_releases(cause: &Clues<'_>, failure: &Clues<'_>) -> Option<Agreement> {
-    Some(Agreement::of(match cause.diagnosis.zip(failure.diagnosis) {
-        Some((ours, theirs)) => ours.first_bad == theirs.first_bad,
-        None => cause.onset?.agrees_with(failure.onset?),
-    }))
 }
 
 /// Between releases, most scripts lack some rewrite that their cause does not explain.
@@ -330,21 +335,20 @@ fn compare_operators(cause: &Clues<'_>, failure: &Clues<'_>) -> Option<Agreement
 
     Some(match (cause.is_unreduced, failure.is_unreduced) {
         (true, true) => return None,
-        _ if have_commands && (cause.needs_only_commands() || failure.needs_only_commands()) => {
-            Agreement::Compatible
-        }
+        _ if have_commands && cause.needs_only_commands() => Agreement::Compatible,
+        _ if have_commands && failure.needs_only_commands() => Agreement::Less,
         (true, false) => Agreement::if_contained(theirs.is_subset(ours)),
         (false, true) => Agreement::if_contained(ours.is_subset(theirs)),
         _ if ours.is_empty() && theirs.is_empty() => {
             if are_in_one_function {
                 Agreement::Compatible
             } else {
-                Agreement::Wider
+                Agreement::Empty
             }
         }
         _ if ours.is_disjoint(theirs) => Agreement::Different,
         // A solver also rewrites the terms that it makes during its search.
-        _ if cause.lacks_rewrite() && !failure.lacks_rewrite() => Agreement::Wider,
+        _ if cause.lacks_rewrite() && !failure.lacks_rewrite() => Agreement::More,
         _ if ours == theirs => Agreement::Equal,
         _ if are_in_one_function && (ours.is_subset(theirs) || theirs.is_subset(ours)) => {
             Agreement::Compatible
@@ -359,13 +363,13 @@ fn compare_overlap(cause: &Operators, failure: &Operators, stacks: Option<Agreem
     let adds_function = has_function(failure) && !has_function(cause);
 
     let is_elsewhere = adds_function && stacks == Some(Agreement::Different);
-    if cause.is_subset(failure) && !is_elsewhere { Agreement::Wider } else { Agreement::Near }
+    if cause.is_subset(failure) && !is_elsewhere { Agreement::More } else { Agreement::Near }
 }
 
 fn compare_shared_code(cause: &Clues<'_>, failure: &Clues<'_>) -> Option<Agreement> {
     let shared = compare_operators(cause, failure).filter(|&it| it == Agreement::Near)?;
     let are_alike = compare_stacks(cause, failure) == Some(Agreement::Equal);
-    Some(if are_alike { Agreement::Wider } else { shared })
+    Some(if are_alike { Agreement::More } else { shared })
 }
 
 fn list_needed<'a>(clues: &'a Clues<'_>, ignores_holders: bool) -> Option<Cow<'a, Operators>> {

@@ -31,7 +31,7 @@ pub(crate) struct Identity {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) original: Option<String>,
     pub(crate) operators: BTreeSet<String>,
-    /// The hashes of the options, tactics and other commands that a finding needs. `None` before
+    /// The hashes of the options and tactics that a finding needs. `None` before
     /// format 9.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) commands: Option<BTreeSet<String>>,
@@ -293,8 +293,15 @@ mod tests {
             "commands = ['t']; operators = ['false', 'true']",
             "commands = ['u']",
         ]
-        .map(|it| read(&format!("kind = 'crash'; place = 'signal 11'; {it}")));
+        .map(|it| read(&format!("kind = 'crash'; solvers = ['z3']; place = 'signal 11'; {it}")));
 
         assert_eq!(group_positions(&crashes), [vec![0, 2, 3], vec![1], vec![4]]);
+        assert!(crashes[3].covers(&crashes[0]) && !crashes[0].covers(&crashes[3]));
+    }
+
+    #[test]
+    fn a_decision_of_format_8_covers_its_crash_on_a_script_without_operators() {
+        let decided = "kind = 'crash'; fault = 'm'; shape = '1'";
+        assert!(read(decided).covers(&read(&format!("{decided}; original = '2'; commands = []"))));
     }
 }

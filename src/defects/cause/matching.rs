@@ -31,8 +31,19 @@ impl Ruling {
     const OPEN: Ruling = Ruling { strength: Match::Different, by: None };
 
     /// The ruling on a cause with several scripts, from those on each. The strongest clue counts.
+    /// The scripts of one cause can differ in first bad release, manner or operators, so only a clue
+    /// to the faulty change or code itself speaks against all of them.
     pub(crate) fn of_all(rulings: impl IntoIterator<Item = Ruling>) -> Ruling {
-        let told = rulings.into_iter().filter(|it| it.by.is_some());
+        use Clue::{ChangedFunction, Commit, HotFunction, Loop, Onset, Rewrite};
+        let counts = |it: &Ruling| {
+            it.strength >= Match::Possible
+                || matches!(
+                    it.by,
+                    Some(Commit | ChangedFunction | Loop | HotFunction | Onset | Rewrite)
+                )
+        };
+
+        let told = rulings.into_iter().filter(counts);
         told.min_by_key(|it| (it.by, Reverse(it.strength))).unwrap_or(Ruling::OPEN)
     }
 }
@@ -52,7 +63,7 @@ pub(crate) fn compare(cause: &Clues<'_>, failure: &Clues<'_>) -> Ruling {
             Agreement::Near | Agreement::Different => {
                 return near.unwrap_or(rule(Match::Different));
             }
-            Agreement::Wider => return rule(Match::Possible),
+            Agreement::More | Agreement::Empty => return rule(Match::Possible),
             _ if is_beyond_doubt(cause, failure) => return rule(Match::Same),
             _ => return rule(Match::Probable),
         }
@@ -74,7 +85,9 @@ fn decides(clue: Clue, agreement: Agreement) -> bool {
             !differs
         }
         // Many causes have one of these.
-        Clue::Kind | Clue::Release | Clue::Manner | Clue::Commands | Clue::Place => differs,
+        Clue::Kind | Clue::Release | Clue::Onset | Clue::Manner | Clue::Commands | Clue::Place => {
+            differs
+        }
         Clue::Workaround | Clue::Stacks => false,
         Clue::Commit
         | Clue::ChangedFunction
@@ -94,14 +107,17 @@ fn is_beyond_doubt(cause: &Clues<'_>, failure: &Clues<'_>) -> bool {
 
     for (clue, agreement) in list_shared(cause, failure) {
         match (clue, agreement) {
-            (Clue::Original | Clue::Shape, Agreement::Different) | (_, Agreement::Compatible) => {}
-            // Nearly all failures of a night share the first three, and the last is a rewrite again.
+            (Clue::Original | Clue::Shape, Agreement::Different)
+            | (_, Agreement::Compatible | Agreement::Empty) => {}
+            // Nearly all failures of a night share the first four, and the last is a rewrite again.
             (
-                Clue::Kind | Clue::Release | Clue::Manner | Clue::SufficientRewrite,
+                Clue::Kind | Clue::Release | Clue::Onset | Clue::Manner | Clue::SufficientRewrite,
                 Agreement::Equal,
             ) => {}
             (_, Agreement::Equal) => equal += 1,
-            (_, Agreement::Wider | Agreement::Near | Agreement::Different) => return false,
+            (_, Agreement::Less | Agreement::More | Agreement::Near | Agreement::Different) => {
+                return false;
+            }
         }
     }
     equal >= 2

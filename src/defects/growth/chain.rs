@@ -15,10 +15,10 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::function::is_container;
-use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::explain::profile::{Calls, Function, Profile};
 use crate::defects::explain::stacks::{Stacks, theory_of};
 
+const MOST_STEPS: usize = 10;
 /// A cost has a degree in the script's size. It grows from this degree on, and is superlinear from
 /// one more. Logarithms and caches add less.
 const LEAST_DEGREE: f64 = 0.4;
@@ -259,7 +259,7 @@ fn shorten(mut path: Vec<Step>, needed: [&str; 3]) -> Vec<Step> {
     path.drain(..start.or(parser).unwrap_or(0).min(first_needed));
 
     let kept = usize::from(start.is_some());
-    while path.len() > MOST_LISTED
+    while path.len() > MOST_STEPS
         && let Some(spare) = path.iter().skip(kept).position(|it| !is_needed(it))
     {
         path.remove(kept + spare);

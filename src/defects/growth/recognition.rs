@@ -3,9 +3,10 @@
 use super::Result;
 use super::function::is_surely_sat_search;
 use super::growing::Growing;
+use super::screening::SLOW_SECONDS;
 use super::series::Demand;
 use super::timer::{SizedScript, Timer};
-use crate::defects::oracle::judge::thresholds::{SHORTEST_LIMIT, still_slower_than};
+use crate::defects::oracle::judge::thresholds::still_slower_than;
 use crate::defects::oracle::role::Role;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::{EXAMPLE_SIZE, Template};
@@ -54,5 +55,5 @@ fn is_worth_measuring(sized: SizedScript<'_>, demand: Demand, timer: &dyn Timer)
 
 pub(super) fn is_quick_when_small(template: &Template, timer: &dyn Timer) -> Result<bool> {
     let example = SizedScript { template, size: EXAMPLE_SIZE };
-    Ok(timer.time(Role::Target, example, SHORTEST_LIMIT.as_secs_f64())?.solved)
+    Ok(timer.time(Role::Target, example, SLOW_SECONDS)?.solved)
 }

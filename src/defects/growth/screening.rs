@@ -20,7 +20,7 @@ const NOISE: f64 = 0.002;
 /// that turn hard at once do so for both solvers.
 const FIRST_WORK: f64 = 0.04;
 /// The target is slow if it takes so many seconds, and longer than a trial gets.
-const SLOW_SECONDS: f64 = 0.2;
+pub(super) const SLOW_SECONDS: f64 = 0.2;
 /// It must take so many times that if it has turned slow at once, because no trend supports it.
 const SUDDEN: f64 = 1.5;
 /// A reference that takes longer leaves no room for a confirmation.

@@ -116,6 +116,7 @@ pub(crate) struct Findings {
     seen: Vec<Seen>,
     /// Several configurations that show a defect on one script count once.
     counted: HashSet<(usize, String, u32)>,
+    is_grouped: bool,
     pub(crate) of_helpers: BTreeMap<String, String>,
 }
 
@@ -180,6 +181,14 @@ impl Findings {
     fn renumber(&mut self) {
         for (Report { defect, .. }, number) in self.reports.iter_mut().zip(1..) {
             defect.number = format!("{number:03}");
+        }
+        self.is_grouped = false;
+    }
+
+    /// Notes which findings are like an earlier one, if any has changed.
+    pub(crate) fn group(&mut self) {
+        if std::mem::replace(&mut self.is_grouped, true) {
+            return;
         }
 
         // Here each version of a solver has findings of its own.

@@ -3,6 +3,8 @@
 use super::source::Case;
 use crate::defects::oracle::correctness::Finding;
 use crate::defects::oracle::testimony::Testimony;
+#[cfg(test)]
+use {crate::defects::oracle::correctness::FindingKind, msf_smt::smtlib::script::Script};
 
 /// One finding, and the case that it was found on.
 #[derive(Clone, Debug)]
@@ -20,7 +22,7 @@ impl Found {
         kind: FindingKind,
         solver: &str,
         message: &str,
-        script: &msf_smt::smtlib::script::Script,
+        script: &Script,
     ) -> Found {
         let case = Case::open("seed".to_owned(), 1, script.clone());
         let finding = Finding::new(kind, solver, "is wrong", vec![message.to_owned()]);

@@ -54,10 +54,13 @@ impl Likeness {
     }
 }
 
-/// The commands of a script that change a solver's path. One may quote a user's words, so they are
-/// hashed.
+/// The options and tactics of a script. One may quote a user's words, so they are hashed.
 pub(super) fn list_commands(script: &Script) -> BTreeSet<String> {
-    Need::all_of(script).iter().map(|it| hash(&it.to_string())).collect()
+    let needs = Need::all_of(script).into_iter();
+    needs
+        .filter(|it| matches!(it, Need::Option(_) | Need::Tactic(_)))
+        .map(|it| hash(&it.to_string()))
+        .collect()
 }
 
 fn hash(text: &str) -> String {

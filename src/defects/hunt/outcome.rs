@@ -143,7 +143,7 @@ pub(crate) struct Defect {
     /// The telling operators of a crash's smallest script. The likeness has those of other kinds.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub operators: BTreeSet<String>,
-    /// The hashes of that script's options, tactics and other such commands. `None` before format 9.
+    /// The hashes of that script's options and tactics. `None` before format 9.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub commands: Option<BTreeSet<String>>,
 }

@@ -10,7 +10,7 @@ use super::small::{BUDGET_USED_UP, Small, reduce_template};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::prover::Prover;
-use crate::defects::reduce::size::MANY_TOKENS;
+use crate::defects::reduce::size::FEW_TOKENS;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_solvers::solver::process::Interrupt;
 
@@ -78,7 +78,7 @@ impl<'a> Jury<'a> {
 
         if let Some(grown) = reduce_template(&script, case.grown.as_ref(), kept, interrupt)? {
             script = grown.script();
-            if script.tokens() > MANY_TOKENS {
+            if script.tokens() > FEW_TOKENS {
                 let small = Small::of(case, script.clone(), kept, dialect);
                 return Ok(Small { script, grown: Some(grown), ..small });
             }

@@ -8,7 +8,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::reduce::property::{Judgement, Property, Rigour};
-use crate::defects::reduce::size::MANY_TOKENS;
+use crate::defects::reduce::size::FEW_TOKENS;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::Template;
@@ -35,7 +35,7 @@ impl Small {
     pub(super) fn not_at_all(case: &Case, why: Option<&str>) -> Small {
         Small {
             script: case.script.clone(),
-            grown: case.grown.clone().filter(|_| case.script.tokens() > MANY_TOKENS),
+            grown: case.grown.clone().filter(|_| case.script.tokens() > FEW_TOKENS),
             note: why.map(|why| format!("not reduced: {why}")),
             is_paused: false,
         }
@@ -91,7 +91,7 @@ pub(super) fn reduce_template(
 
     let first = match known {
         Some(known) => Some(known.clone()),
-        None if script.tokens() <= MANY_TOKENS => None,
+        None if script.tokens() <= FEW_TOKENS => None,
         None => {
             let inferred = Template::find_in(script).into_iter();
             find_holding(&mut inferred.map(|(template, size)| Grown { template, size }))?

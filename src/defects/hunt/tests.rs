@@ -4,11 +4,15 @@ use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant;
 
+use super::found::Found;
+use super::lists::Lists;
 use super::minimise::{by_bounds, shrunk};
 use super::source::{Storm, StormSettings, Themselves};
 use super::*;
 use crate::defects::hunt::kept::KeptFinding;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::scripted::Scripted;
+use crate::defects::oracle::testimony::Testimony;
 use msf_smt::operator::storm::{Bounds, depth};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::{Command, Script};

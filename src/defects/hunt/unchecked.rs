@@ -82,14 +82,15 @@ struct ProbableRow {
 }
 
 /// What a finding's suspects had in common.
-struct Lead<'a> {
-    number: &'a str,
-    suspect: &'a SuspectRow,
+#[derive(Clone, Debug)]
+struct Lead {
+    number: String,
+    suspect: SuspectRow,
     /// Those of its reduced script.
     operators: Operators,
 }
 
-impl Lead<'_> {
+impl Lead {
     fn fits(&self, row: &SuspectRow, unchecked: &Clues<'_>) -> bool {
         let cause = Clues { operators: Some(Cow::Borrowed(&self.operators)), ..Clues::default() };
 
@@ -100,8 +101,23 @@ impl Lead<'_> {
     }
 }
 
+/// What the findings so far say of further suspects.
+#[derive(Clone, Debug)]
+pub(crate) struct Leads(Vec<Lead>);
+
+impl Leads {
+    pub(crate) fn of(suspects: &[SuspectRow], findings: &Findings) -> Self {
+        Leads(list_leads(findings, suspects))
+    }
+
+    /// Whether a suspect has the operators of a finding.
+    pub(crate) fn explain(&self, row: &SuspectRow) -> bool {
+        find_lead(row, &self.0).is_some_and(|it| !it.operators.is_empty())
+    }
+}
+
 /// The most exact lead that a suspect fits. Most unseen models are right, whatever their operators.
-fn find_lead<'a>(row: &SuspectRow, leads: &'a [Lead<'a>]) -> Option<&'a Lead<'a>> {
+fn find_lead<'a>(row: &SuspectRow, leads: &'a [Lead]) -> Option<&'a Lead> {
     if row.suspicion == Suspicion::UnseenModel || leads.is_empty() {
         return None;
     }
@@ -121,19 +137,15 @@ impl Unchecked {
     }
 
     /// A suspect begins a group if it has an operator that no earlier one of its suspicion has.
-    fn in_order(
-        checked: &[SuspectRow],
-        mut unchecked: Vec<SuspectRow>,
-        leads: &[Lead<'_>],
-    ) -> Self {
+    fn in_order(checked: &[SuspectRow], mut unchecked: Vec<SuspectRow>, leads: &[Lead]) -> Self {
         let tried = count_features(checked.iter());
-        let lead_of: BTreeMap<u32, &Lead<'_>> =
+        let lead_of: BTreeMap<u32, &Lead> =
             unchecked.iter().filter_map(|row| Some((row.id, find_lead(row, leads)?))).collect();
         let probable_row = |row: &SuspectRow| {
             let lead = lead_of.get(&row.id);
             let is_like_checked = row.suspicion == Suspicion::UnseenModel
                 && features_of(row).all(|it| tried.contains_key(&it));
-            let finding = lead.map(|it| it.number.to_owned());
+            let finding = lead.map(|it| it.number.clone());
             (finding.is_some() || is_like_checked).then_some(ProbableRow { id: row.id, finding })
         };
 
@@ -198,7 +210,7 @@ impl Unchecked {
 }
 
 /// The leads of the checked suspects that have shown a finding.
-fn list_leads<'a>(findings: &'a Findings, checked: &'a [SuspectRow]) -> Vec<Lead<'a>> {
+fn list_leads(findings: &Findings, checked: &[SuspectRow]) -> Vec<Lead> {
     let by_name: BTreeMap<String, &SuspectRow> = checked.iter().map(|it| (it.name(), it)).collect();
 
     let mut leads = Vec::new();
@@ -218,8 +230,8 @@ fn list_leads<'a>(findings: &'a Findings, checked: &'a [SuspectRow]) -> Vec<Lead
             .filter(|it| results.insert((it.suspicion, &it.target_result, &it.reference_result)));
 
         leads.extend(suspects.map(|suspect| Lead {
-            number: finding.like.as_ref().unwrap_or(&finding.number),
-            suspect,
+            number: finding.like.as_ref().unwrap_or(&finding.number).clone(),
+            suspect: SuspectRow::clone(suspect),
             operators: operators.clone(),
         }));
     }
@@ -291,7 +303,8 @@ mod tests {
         let crash =
             |id| SuspectRow { reference_result: "crash".into(), ..row(id, Suspicion::Crash, "") };
         let checked = [crash(1)];
-        let lead = Lead { number: "001", suspect: &checked[0], operators: BTreeSet::new() };
+        let lead =
+            Lead { number: "001".into(), suspect: checked[0].clone(), operators: BTreeSet::new() };
 
         let with_new_operator = SuspectRow { class: "1 assertions: div*1".into(), ..crash(4) };
         let unchecked = vec![crash(2), row(3, Suspicion::Crash, ""), with_new_operator];
@@ -304,7 +317,11 @@ mod tests {
     #[test]
     fn a_frequent_fault_comes_first_although_a_checked_script_had_its_operator() {
         let checked = [row(1, Suspicion::InvalidModel, "div*1 mod*1")];
-        let lead = Lead { number: "001", suspect: &checked[0], operators: ["div".into()].into() };
+        let lead = Lead {
+            number: "001".into(),
+            suspect: checked[0].clone(),
+            operators: ["div".into()].into(),
+        };
         let scripts = ["abs*1", "-*1 mod*1", "mod*1", "mod*2", "+*1 mod*3", "div*2"];
         let unchecked = (2..).zip(scripts).map(|(id, it)| row(id, Suspicion::InvalidModel, it));
 
@@ -315,7 +332,11 @@ mod tests {
     #[test]
     fn a_suspect_with_the_operators_of_a_finding_waits_behind_all_without_a_probable_cause() {
         let checked = [row(1, Suspicion::InvalidModel, "=*1 div*2")];
-        let lead = Lead { number: "001", suspect: &checked[0], operators: ["div".into()].into() };
+        let lead = Lead {
+            number: "001".into(),
+            suspect: checked[0].clone(),
+            operators: ["div".into()].into(),
+        };
         let unchecked = vec![
             row(2, Suspicion::InvalidModel, "div*5"),
             row(3, Suspicion::InvalidModel, "div*1 mod*1"),

@@ -5,9 +5,11 @@ use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::TermId;
 use msf_solvers::evaluate::complexity::complexity_of_all_terms;
 
-/// A script with more tokens is large: edits that take quadratic time or many runs wait until it
-/// has shrunk.
-pub(crate) const MANY_TOKENS: u64 = 1000;
+/// A script with more tokens is large: edits that take quadratic time wait until it has shrunk.
+pub(crate) const MANY_TOKENS: u64 = 2000;
+/// A script with no more is reduced as it is. A larger one is first searched for repetition, and
+/// is too large to be narrowed by runs.
+pub(crate) const FEW_TOKENS: u64 = 1000;
 
 /// The size of a script. Sizes compare field by field: what makes it hard to read comes
 /// first.

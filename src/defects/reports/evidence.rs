@@ -13,7 +13,7 @@ use crate::defects::oracle::verification::Verification;
 use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, cell, code, fenced, plain};
 
-/// A page with more values of a model, could not be read.
+/// A page with more values of a model could not be read.
 const MOST_VALUES: usize = 200;
 
 /// One line that says which solver fails how on `script`, and which does not.

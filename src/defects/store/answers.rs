@@ -8,8 +8,23 @@ use super::suspect::{AnswerFact, Suspect};
 use crate::defects::hunt::Tally;
 use crate::defects::hunt::findings::{Findings, Sighting};
 use crate::defects::hunt::outcome::Outcome;
-use crate::defects::hunt::unchecked::{SuspectRow, Unchecked};
+use crate::defects::hunt::unchecked::{Leads, SuspectRow, Unchecked};
 use crate::defects::oracle::suspicion::Suspicion;
+
+/// The suspects that are counted together, so that a frequent kind displaces no other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Quota {
+    suspicion: Suspicion,
+    pub(super) is_template: bool,
+    /// Whether the target has probably failed on them.
+    pub(super) is_fault: bool,
+}
+
+impl Quota {
+    pub(super) fn of(row: &SuspectRow, is_template: bool) -> Self {
+        Quota { suspicion: row.suspicion, is_template, is_fault: row.name_fault().is_some() }
+    }
+}
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Classes {
@@ -22,13 +37,14 @@ pub(super) struct Classes {
 pub(crate) struct Answers {
     pub(super) suspects: Vec<Suspect>,
     pub(super) positions: BTreeMap<String, usize>,
-    /// The structural classes of a search's suspects, by their suspicion and whether they are templates.
-    pub(super) classes: BTreeMap<(Suspicion, bool), Classes>,
+    /// The structural classes of a search's suspects.
+    pub(super) classes: BTreeMap<Quota, Classes>,
     pub(super) tally: Tally,
     /// A running step shares them.
     pub(super) findings: Arc<Findings>,
     /// The order of a search's unchecked suspects.
     queue: OnceLock<Unchecked>,
+    leads: OnceLock<Leads>,
     /// One step runs at a time, because each must know the findings of those before it.
     pub(super) is_running: bool,
     /// The findings whose reduction this process has continued.
@@ -40,10 +56,13 @@ impl Answers {
         self.queue.take();
         match fact {
             AnswerFact::Counted(tally) => self.tally.add(*tally),
-            AnswerFact::Found(fact) => Arc::make_mut(&mut self.findings).apply(fact),
+            AnswerFact::Found(fact) => {
+                self.leads.take();
+                Arc::make_mut(&mut self.findings).apply(fact);
+            }
             AnswerFact::Suspected(suspect) => {
                 if let Some(row) = suspect.row() {
-                    let classes = self.classes.entry((row.suspicion, suspect.grown.is_some()));
+                    let classes = self.classes.entry(Quota::of(row, suspect.grown.is_some()));
                     let classes = classes.or_default();
                     classes.names.insert(row.class.clone());
                     classes.count += 1;
@@ -67,6 +86,15 @@ impl Answers {
             seen: self.findings.seen().to_vec(),
             ..Outcome::default()
         }
+    }
+
+    pub(super) fn is_explained(&self, row: &SuspectRow) -> bool {
+        self.leads.get_or_init(|| Leads::of(&self.list_rows(), &self.findings)).explain(row)
+    }
+
+    /// Notes which findings have one cause. That compares all of them, so it follows a batch of facts.
+    pub(super) fn group(&mut self) {
+        Arc::make_mut(&mut self.findings).group();
     }
 
     pub(super) fn order_unchecked(&self) -> &Unchecked {

@@ -191,8 +191,8 @@ impl Entry {
     pub(super) fn may_be_as_old_as(&self, known: &Entry) -> bool {
         match &known.found.judged_in {
             Some(build) => self.tried.get(build).is_none_or(|&it| it == Tried::Fails),
-            // This run has examined the other known scripts on its own target.
-            None => known.found.origin != Origin::KnownDefect || self.found.is_known(),
+            // The user has named such a script for this very target.
+            None => known.found.origin == Origin::KnownScript || self.found.is_known(),
         }
     }
 

@@ -34,6 +34,8 @@ use msf_solvers::solver::answer::Answer;
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Event {
     Setting(Box<Setting>),
+    /// The name of the build in which a triage has judged its defects.
+    Build(String),
     Found(Box<Found>),
     /// A search's candidate, with the number of its first folder.
     Candidate(u32, Box<Candidate>),

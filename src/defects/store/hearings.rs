@@ -1,6 +1,6 @@
 //! Adds suspects to a store, and says what has come of them.
 
-use super::answers::Classes;
+use super::answers::{Classes, Quota};
 use super::event::Event;
 use super::state::Store;
 use super::suspect::{AnswerFact, Source, Suspect};
@@ -16,6 +16,8 @@ use msf_smt::smtlib::script::Script;
 /// A search keeps so many suspects of one suspicion, which is more than a night can check.
 const MOST_OF_SEARCH: usize = 1000;
 
+/// Beyond those, it keeps the faults of the target that no finding explains.
+const MOST_FAULTS: usize = 3 * MOST_OF_SEARCH;
 /// It keeps so many templates beside them, each of which can have megabytes at its size.
 const MOST_FOR_TEMPLATES: usize = 200;
 
@@ -88,7 +90,11 @@ impl Store {
             AnswerFact::Found(Fact::Reported(report)) => Some(report.sighting.clone()),
             _ => None,
         };
+        let is_found = matches!(fact, AnswerFact::Found(_));
         self.append(Event::Answer(fact));
+        if is_found {
+            self.answers.group();
+        }
         Some(self.findings().find(&sighting?)?.defect.describe())
     }
 
@@ -102,24 +108,18 @@ impl Store {
     /// Adds a search's script with this number and generation, unless it has enough like it.
     pub(crate) fn add_incident(&mut self, incident: Incident, bred_as: (u32, u32), owner: Owner) {
         let Incident { subject, suspicion, results: [target_result, reference_result] } = incident;
-        let (class, most) = match &subject {
-            Subject::Script(script) => (class_of(script), MOST_OF_SEARCH),
-            Subject::Grown(grown) => (class_of(&grown.template.example()), MOST_FOR_TEMPLATES),
+        let class = match &subject {
+            Subject::Script(script) => class_of(script),
+            Subject::Grown(grown) => class_of(&grown.template.example()),
         };
-        let is_template = matches!(subject, Subject::Grown(_));
-        let kept = self.answers.classes.get(&(suspicion, is_template));
-
-        // Another literal may show another fault. But nothing speaks against an unseen model, and
-        // the offspring of a template mostly repeat it.
-        let is_fault = suspicion != Suspicion::UnseenModel && !is_template;
-        let is_enough = |it: &Classes| it.count >= most || (!is_fault && it.names.contains(&class));
-        if kept.is_some_and(is_enough) && !(is_fault && owner == Owner::Seed) {
-            return;
-        }
-
         let (id, generation) = bred_as;
         let mut row =
             SuspectRow { id, generation, suspicion, target_result, reference_result, class };
+        let quota = Quota::of(&row, matches!(subject, Subject::Grown(_)));
+        if self.has_enough(quota, &row) && !(quota.is_fault && owner == Owner::Seed) {
+            return;
+        }
+
         // A step on a script may meet another one, which gets a number that no search reaches.
         if let Some(&position) = self.answers.positions.get(&row.name()) {
             // A run that is resumed meets its last suspects again.
@@ -132,6 +132,28 @@ impl Store {
             row.id = u32::MAX - self.answers.suspects.len() as u32;
         }
         self.add_subject(row.name(), Source::Search(row), subject, owner == Owner::Generator);
+    }
+
+    /// Another literal may show another fault, so the class of a fault does not count. But the
+    /// offspring of a template mostly repeat it.
+    fn has_enough(&self, quota: Quota, row: &SuspectRow) -> bool {
+        let Some(Classes { names, count }) = self.answers.classes.get(&quota) else { return false };
+
+        match quota {
+            Quota { is_template: true, .. } => {
+                *count >= MOST_FOR_TEMPLATES || names.contains(&row.class)
+            }
+            Quota { is_fault: false, .. } => *count >= MOST_OF_SEARCH || names.contains(&row.class),
+            _ => {
+                *count >= MOST_FAULTS
+                    || (*count >= MOST_OF_SEARCH && self.answers.is_explained(row))
+            }
+        }
+    }
+
+    /// Whether the target has failed on more scripts than are kept, although no finding explains them.
+    pub(crate) fn has_dropped_faults(&self) -> bool {
+        self.answers.classes.iter().any(|(quota, it)| quota.is_fault && it.count >= MOST_FAULTS)
     }
 
     /// Adds what a step on a slow script has met.
@@ -181,7 +203,8 @@ mod tests {
         let folder = tempfile::tempdir().expect("a folder");
         let add = |store: &mut Store, id, suspicion, text| {
             let subject = Subject::Script(Script::read(text));
-            let incident = Incident { subject, suspicion, results: Default::default() };
+            let incident =
+                Incident { subject, suspicion, results: ["crash", "sat"].map(Into::into) };
             store.add_incident(incident, (id, 0), Owner::Generator);
         };
 
@@ -196,6 +219,21 @@ mod tests {
         add(&mut store, 4, Suspicion::Crash, "(assert (< 5 6))(check-sat)");
         assert_eq!(Vec::from_iter(store.answers.list_rows().iter().map(|it| it.id)), [1, 3, 4]);
         assert_eq!(store.answers.next_for(Hearing::Urgent), Some(1), "a crash comes first");
+    }
+
+    #[test]
+    fn a_search_keeps_a_bounded_number_of_faults_and_knows_when_it_has_dropped_one() {
+        let mut store = empty(std::path::Path::new(""));
+        let script = Script::read("(check-sat)");
+
+        for id in 0..=MOST_FAULTS {
+            assert_eq!(store.has_dropped_faults(), id == MOST_FAULTS);
+            let subject = Subject::Script(script.clone());
+            let results = ["crash", "sat"].map(Into::into);
+            let incident = Incident { subject, suspicion: Suspicion::Crash, results };
+            store.add_incident(incident, (id as u32, 0), Owner::Generator);
+        }
+        assert_eq!(store.list_faults().count(), MOST_FAULTS);
     }
 
     #[test]

@@ -37,7 +37,8 @@ impl Pair<'_> {
     fn match_new(&self) -> Option<Clue> {
         // Samples wander, so those of a further template would draw in the templates of other loops.
         let further = self.reduced.iter().map(|it| Clues { hot: None, ..it.list_clues() });
-        let all = self.key.map(Signature::list_clues).into_iter().chain(further);
+        let stacks = self.reduced[0].list_clues().stacks;
+        let all = self.key.map(|it| Clues { stacks, ..it.list_clues() }).into_iter().chain(further);
 
         let clues = self.candidate.list_clues();
         let ruling = Ruling::of_all(all.map(|it| compare(&it, &clues)));

@@ -2,6 +2,7 @@
 
 use super::entry::Entry;
 use super::event::Origin;
+use super::grouping::TRIES;
 use super::state::Store;
 use msf_smt::smtlib::script::Script;
 
@@ -14,12 +15,19 @@ impl Store {
         self.entries.iter().enumerate().find(is_open).map(|(_, it)| it)
     }
 
-    /// Whether its cause is judged, or is known and its build was asked.
+    /// Whether its cause is known and that build was asked, or no further step on it would change
+    /// the verdict on its cause.
     fn is_settled(&self, id: usize) -> bool {
-        self.grouping.cause_of(id).is_some_and(|cause| match cause.known {
-            Some(_) => cause.list_untried_builds(id, &self.entries).is_empty(),
-            None => self.entries[cause.best].judged.is_some(),
-        })
+        let Some(cause) = self.grouping.cause_of(id) else { return false };
+        if cause.known.is_some() {
+            return cause.list_untried_builds(id, &self.entries).is_empty();
+        }
+
+        let best = &self.entries[cause.best];
+        let is_decided =
+            best.is_confirmed() || (best.judged.is_some() && cause.reduced.len() >= TRIES);
+        self.entries[id].judged.is_some()
+            || (is_decided && !cause.better_examples(&self.entries).contains(&id))
     }
 
     /// The seeds of the defect with this number, as they were found.

@@ -30,6 +30,7 @@ pub(crate) struct Store {
     /// The folder of the run or triage.
     pub(super) root: PathBuf,
     setting: Setting,
+    build: Option<String>,
     pub(super) entries: Vec<Entry>,
     pub(super) answers: Answers,
     spent: Vec<Expense>,
@@ -67,6 +68,7 @@ impl Store {
             root: folder.to_owned(),
             unsaved,
             setting,
+            build: None,
             entries: Vec::new(),
             answers: Answers::default(),
             spent: Vec::new(),
@@ -120,16 +122,22 @@ impl Store {
 
         store.name_by_folders();
         store.group();
+        store.answers.group();
         Ok(Some(store))
     }
 
     fn apply(&mut self, event: Event) {
         let fixes_ids = !matches!(
             event,
-            Event::Saved | Event::Setting(_) | Event::Candidate(..) | Event::Answer(_)
+            Event::Saved
+                | Event::Setting(_)
+                | Event::Build(_)
+                | Event::Candidate(..)
+                | Event::Answer(_)
         );
         match event {
             Event::Saved => {}
+            Event::Build(name) => self.build = Some(name),
             Event::Answer(fact) => self.answers.apply(fact),
             Event::Setting(setting) => self.setting = *setting,
             Event::Candidate(number, candidate) => self.insert_candidate(number, *candidate),
@@ -196,6 +204,17 @@ impl Store {
         if setting != self.setting {
             self.append(Event::Setting(Box::new(setting)));
         }
+    }
+
+    /// Notes the target's build, unless it has one. A later one may have wider faults.
+    pub(crate) fn note_build(&mut self, name: Option<&str>) {
+        if let Some(name) = name.filter(|_| self.build.is_none()) {
+            self.append(Event::Build(name.to_owned()));
+        }
+    }
+
+    pub(crate) fn build(&self) -> Option<&str> {
+        self.build.as_deref()
     }
 
     /// Brings the causes and probable causes up to date, and gives each newly confirmed cause the

@@ -1,6 +1,7 @@
 //! What a specification of hunts says, and what is wrong with one.
 
 use super::*;
+use crate::defects::reduce::strategy::Strategy;
 use crate::experiments::spec::{assert_complaints, plan_beside_a_seed as read};
 use crate::experiments::{Compute, Plan};
 

@@ -9,6 +9,7 @@ use super::preset::Preset;
 use super::setup::Setup;
 use super::sources::{Fresh, Generation, ScriptSource, unnumbered};
 use super::state::State;
+use crate::fuzzing::screen::is_users_seed;
 use msf_smt::generator::STRINGS;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_solvers::evaluate::evaluation::{BredScript, Origin, ScriptId};
@@ -105,14 +106,14 @@ fn remove_what_is_avoided(generation: &mut Generation<'_>) {
 
     let mut all = std::mem::take(&mut generation.bred);
     let neutralise = |each: &mut BredScript| {
-        // Outside of strings a theory has few operators, and without one of them it is another
-        // theory.
-        if state.schedule.is_some() && each.operator != STRINGS {
+        // A user's seed runs as it is. Outside of strings a theory has few operators, and without
+        // one of them it is another theory.
+        if is_users_seed(each) || (state.schedule.is_some() && each.operator != STRINGS) {
             return;
         }
 
         let mut without = avoided.remove_patterns(&each.script);
-        // The user's seeds are run with all their operators.
+        // Inherited scripts are run with all their operators.
         if number > 0 && !matches!(each.origin, Origin::Seed(_)) {
             without =
                 avoided.remove_operators(without.as_ref().unwrap_or(&each.script)).or(without);

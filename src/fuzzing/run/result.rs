@@ -9,7 +9,7 @@ use super::statistics::{hypervolume_of_population, mean, pareto_front, timeouts}
 use super::stopping::StopReason;
 use crate::fuzzing::record::blocks::write_reach;
 use crate::fuzzing::record::format::{CoverageRow, FrontRow, Summary, tracefile};
-use crate::fuzzing::screen::INHERITED;
+use crate::fuzzing::screen::{INHERITED, UNCONFIRMED};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_support::storage::{RecordError, names};
@@ -122,20 +122,21 @@ impl FuzzRun<'_> {
             charged_seconds: self.charged_seconds(),
             learned_patterns: self.learned_patterns(),
             internal_errors: self.recorder.internal_errors(),
-            seeds_left: self.count_seeds_left() as u64,
+            seeds_left: self.count_seeds_left(|name| !name.starts_with(INHERITED)),
+            unconfirmed_left: self.count_seeds_left(|name| name.starts_with(UNCONFIRMED)),
             afterwards_seconds,
             aftermath,
         }
     }
 
     /// A seed that repeats an earlier one needs no run.
-    fn count_seeds_left(&self) -> usize {
+    fn count_seeds_left(&self, is_counted: fn(&str) -> bool) -> u64 {
         let (run, left) =
             self.setup.seeds.split_at(self.state.next_seed.min(self.setup.seeds.len()));
         let mut seen: HashSet<u128> = run.iter().map(|(_, it)| canonical_hash(it)).collect();
 
-        let users = left.iter().filter(|(name, _)| !name.starts_with(INHERITED));
-        users.filter(|(_, it)| seen.insert(canonical_hash(it))).count()
+        let counted = left.iter().filter(|(name, _)| is_counted(name));
+        counted.filter(|(_, it)| seen.insert(canonical_hash(it))).count() as u64
     }
 }
 

@@ -23,6 +23,18 @@ fn a_decision_still_excuses_its_defect() {
 }
 
 #[test]
+fn a_decision_excuses_its_defect_in_a_new_night() {
+    let left = left();
+    let search = "--generator seeds --seeds confirmed/defects/001/instance.smt2 --evaluations 1 --no-triage --no-hunt";
+    let limits = "--limit 400ms --confirm-limit 400ms --jobs 1";
+    left.printed(&format!(
+        "fuzz {search} {limits} --decisions decisions.toml --fail-on-defect --out new"
+    ));
+
+    has(&left.read("new/summary.md"), &["## Marked defects", "example.org/1"]);
+}
+
+#[test]
 fn a_finding_is_made_again_from_the_store_of_its_run() {
     let left = left();
     let script = "suspected/hunt/findings/001/reduced.smt2";

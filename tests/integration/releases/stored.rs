@@ -117,9 +117,10 @@ impl Left {
         for table in
             ["evaluations.csv", "generations.csv", "front.csv", "coverage.csv", "suspects.csv"]
         {
+            let [ours, theirs] = [out, run].map(|it| self.read(&format!("{it}/{table}")));
             assert_eq!(
-                self.read(&format!("{out}/{table}")),
-                self.read(&format!("{run}/{table}")),
+                without_zeros_of_lines(&ours),
+                without_zeros_of_lines(&theirs),
                 "{run}: {table}"
             );
         }
@@ -174,6 +175,22 @@ fn get_solvers() {
     for name in ["z3str3", "cvc4", "cvc4@1.8", "z3seq"] {
         solver(name);
     }
+}
+
+/// Before format 9, `generations.csv` had 0 for the lines that nothing counted.
+fn without_zeros_of_lines(table: &str) -> String {
+    let names: Vec<&str> = table.lines().next().unwrap_or_default().split(',').collect();
+    let is_of_lines = |place: usize| {
+        names.get(place).is_some_and(|it| ["mean_lines", "total_lines", "hypervolume"].contains(it))
+    };
+
+    let clear = |row: &str| {
+        let cells = row.split(',').enumerate();
+        let cleared = cells
+            .map(|(place, it)| if is_of_lines(place) && it.parse() == Ok(0.0) { "" } else { it });
+        cleared.collect::<Vec<_>>().join(",")
+    };
+    table.lines().map(clear).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
@@ -378,12 +395,15 @@ fn a_run_with_coverage_resumes_on_a_new_build_of_the_same_lines_and_on_no_other(
 fn a_hunt_goes_on_or_says_why_it_cannot() {
     get_solvers();
     for left in Left::by_every_release() {
-        // A hunt that goes on counts how often it meets a finding again.
+        // A hunt that goes on counts how often it meets a finding again, and adds its commands.
         let read_findings = || {
             let files = left.contents("hunt/findings").into_iter().map(|(name, bytes)| {
-                let text = String::from_utf8_lossy(&bytes);
-                let lines = text.lines().filter(|line| !line.contains("\"times\":"));
-                (name, lines.collect::<String>())
+                let Ok(mut record) = serde_json::from_slice::<serde_json::Value>(&bytes) else {
+                    return (name, String::from_utf8_lossy(&bytes).into_owned());
+                };
+                let defect = record["defect"].as_object_mut().expect("a finding");
+                defect.retain(|key, _| key != "times" && key != "commands");
+                (name, record.to_string())
             });
             files.collect::<BTreeMap<_, _>>()
         };
@@ -437,15 +457,12 @@ fn what_a_run_or_triage_found_is_known() {
             );
             let out = format!("without-{known}");
             // The default search would begin with the known run's corpus, and not with the seed.
-            left.printed(&format!(
+            let run = left.printed_json(&format!(
                 "fuzz --known {known} --variant diverse --instrumented none --seeds seeds --pop 1 \
-                 --generations 0 --limit 400ms --no-hunt --out {out}"
+                 --generations 0 --limit 400ms --confirm-limit 400ms --no-hunt --out {out}"
             ));
-            let rows = left.read(&format!("{out}/evaluations.csv"));
-            assert!(
-                rows.contains(",seed,neutralise,"),
-                "{known}: the known defect is taken out of the seed: {rows}"
-            );
+            let summary = left.read(&format!("{out}/summary.md"));
+            assert!(run["defects"] == 0 && !summary.contains("No pass"), "{known}: {summary}");
         }
         let both = left.path("both");
         fs::create_dir(&both).expect("a folder");

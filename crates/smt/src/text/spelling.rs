@@ -7,10 +7,12 @@ use crate::smtlib::lexer::line_and_column;
 use crate::smtlib::parser::ParseError;
 use crate::smtlib::script::{Command, Script};
 
-/// A script means something else without one of these, and no solver has a command that is one
-/// slip of the finger away.
+/// A script means something else without one of these.
 const COMMANDS: [&str; 6] =
     ["assert", "check-sat", "declare-const", "declare-fun", "define-fun", "set-logic"];
+
+/// The only command of a solver that is one slip of the finger away from them.
+const OF_CVC4: &str = "declare-funs";
 
 /// Checks the commands of the `script` that was read from this text of a user's file.
 ///
@@ -37,7 +39,7 @@ pub fn check_spelling(file: &Path, text: &str, script: &Script) -> Result<(), Pa
 fn find_misspelling(command: &Command) -> Option<(&str, &'static str)> {
     let Command::Other(text) = command else { return None };
     let is_end = |it: char| it.is_whitespace() || it == '(' || it == ')';
-    let name = text.as_str().split(is_end).find(|it| !it.is_empty())?;
+    let name = text.as_str().split(is_end).find(|it| !it.is_empty()).filter(|&it| it != OF_CVC4)?;
 
     let is_near =
         |it: &&str| it.len().abs_diff(name.len()) <= 1 && strsim::osa_distance(it, name) == 1;

@@ -113,6 +113,9 @@ fn list_doubts(summary: &Summary, store: &Store, undecided: Option<&Defect>) -> 
         summary.aftermath.unchecked_fault.as_ref().map(|it| {
             format!("a crash or a contradiction is left unchecked, {it}, which --resume checks")
         }),
+        store
+            .has_dropped_faults()
+            .then(|| "the target has failed on more scripts than a run can keep".to_owned()),
         undecided.map(|it| {
             let number = &it.number;
             format!(
@@ -120,7 +123,7 @@ fn list_doubts(summary: &Summary, store: &Store, undecided: Option<&Defect>) -> 
             )
         }),
         (summary.seeds_left > 0).then(|| {
-            format!("the search ended before {}", counted(summary.seeds_left as usize, "seed"))
+            format!("the search did not run {}", counted(summary.seeds_left as usize, "seed"))
         }),
         store
             .find_unsettled_seed()

@@ -66,10 +66,11 @@ impl Asked<'_> {
         }
 
         let target = solvers.as_ref().ok().map(|[target, _]| target.clone());
+        let has_hunted = self.hunts && solvers.is_ok();
         let solvers = solvers.map(Unchanged::of);
         let failures =
             recount(&directory, &mut summary, folders.tally(), solvers, in_force(), interrupt)?;
-        if self.hunts && !interrupt.is_set() {
+        if has_hunted && !interrupt.is_set() {
             tell_of_unchecked(&summary);
         }
 

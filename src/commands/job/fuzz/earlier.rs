@@ -145,7 +145,9 @@ impl Earlier {
             started_at,
             blocks: read_last_row::<BlocksRow>(&path.join(names::BLOCKS))?.map(|row| row.blocks),
             has_taken_over: taken.takes_over
-                && summary.as_ref().is_some_and(|it| it.is_final() && it.seeds_left == 0),
+                && summary
+                    .as_ref()
+                    .is_some_and(|it| it.is_final() && it.seeds_left + it.unconfirmed_left == 0),
             has_summary,
             unchecked_fault: aftermath.and_then(|it| it.unchecked_fault.clone()),
         });

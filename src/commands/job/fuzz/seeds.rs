@@ -11,7 +11,7 @@ use crate::commands::job::input;
 use crate::defects::oracle::model::remove_own_limits;
 use crate::defects::results::scripts_at;
 use crate::fuzzing::config::RunConfig;
-use crate::fuzzing::screen::INHERITED;
+use crate::fuzzing::screen::{INHERITED, UNCONFIRMED};
 use msf_smt::operator::seed::{is_plain_query, normalise_seed};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::dialect::Dialect;
@@ -183,7 +183,7 @@ pub(super) fn with_inherited(
     };
 
     let fixed = number(&format!("{INHERITED}fixed"), earlier.beside_fixed.clone());
-    let unconfirmed = number(&format!("{INHERITED}unconfirmed"), earlier.unconfirmed()?);
+    let unconfirmed = number(UNCONFIRMED, earlier.unconfirmed()?);
     let parts: [(Vec<_>, _); 4] = [
         // These run to the limit as a user's seeds do, or a late crash would be lost.
         (

@@ -26,6 +26,8 @@ enum Event {
     Prune,
     /// All nights are lost, but neither the decisions nor the builds.
     Forget,
+    /// From now on no earlier build can be asked.
+    Evict,
 }
 
 fn draw_event() -> impl Strategy<Value = Event> {
@@ -46,6 +48,7 @@ fn draw_event() -> impl Strategy<Value = Event> {
         2 => Just(Event::Mark),
         1 => Just(Event::Prune),
         1 => Just(Event::Forget),
+        1 => Just(Event::Evict),
     ]
 }
 
@@ -71,8 +74,12 @@ impl Reader {
             verdict.ran.iter().filter_map(|it| build.find_part(it)).collect();
         self.met.extend(&failed);
 
+        // Only a run can tell the parts of one fault apart.
+        let is_old = |it: &Fault| {
+            self.old.iter().any(|old| old == it || (build.is_alone && old.is_part_of_one_with(it)))
+        };
         if verdict.code == Some(0)
-            && let Some(new) = failed.difference(&self.old).next()
+            && let Some(new) = failed.iter().find(|it| !is_old(it))
         {
             return Err(format!("it passes with {new:?}"));
         }
@@ -135,6 +142,7 @@ fn play(story: &[Event]) -> Result<(), String> {
                 nights.mark_last();
                 reader.marked.extend(&reader.old);
             }
+            Event::Evict => build.is_alone = true,
             Event::Prune => nights.prune(),
             Event::Forget => {
                 nights.forget();

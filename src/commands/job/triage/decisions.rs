@@ -9,6 +9,7 @@ use crate::defects::excuse::{Failure, Scripts};
 use crate::defects::reports::{Certainty, DefectReport};
 use crate::defects::store::Store;
 use crate::defects::store::views::List;
+use msf_smt::smtlib::script::Script;
 
 /// `build` is that of the store's target.
 pub(super) fn note_decisions(
@@ -28,7 +29,12 @@ pub(super) fn note_decisions(
 
         if let Some(decision) = excuses.find_decision(&failure) {
             list.marked.insert(defect.number, decision.to_string());
-            list.uncovered.extend(list_uncovered(defect, store));
+            let is_old = |script: &Script| {
+                let scripts = || Some(vec![(PathBuf::new(), script.clone())]);
+                let member = Failure::new(failure.identity.clone(), Harm::Slow, scripts);
+                excuses.trial.excuses(&decision.cause, &member)
+            };
+            list.uncovered.extend(list_uncovered(defect, store, &is_old));
         }
     }
 }
@@ -42,17 +48,23 @@ fn list_scripts(defect: &DefectReport, store: &Store) -> Scripts {
     Some(scripts.map(|it| (PathBuf::new(), it)).collect())
 }
 
-/// The user's scripts that only a guess has put into a defect, and that lack its operators. One
-/// component can have two loops, and a decision names one.
-fn list_uncovered(defect: &DefectReport, store: &Store) -> Vec<String> {
+/// The user's scripts of a marked defect that were quick in the decision's build, and those that
+/// only a guess has put there and that lack its operators. One component can have two loops, and a
+/// decision names one.
+fn list_uncovered(
+    defect: &DefectReport,
+    store: &Store,
+    is_old: &dyn Fn(&Script) -> bool,
+) -> Vec<String> {
     let is_certain = |place: usize| defect.cause.joined[place].certainty == Certainty::High;
     let is_covered = |place: usize| {
         let entry = &store.entries()[defect.ids[place]];
         let operators = entry.signature().map(|it| &it.operators);
 
-        entry.found.bred_as.is_some()
-            || (is_certain(0) && is_certain(place))
-            || operators.is_some_and(|it| defect.cause.operators.is_subset(it))
+        let has_cause = (is_certain(0) && is_certain(place))
+            || operators.is_some_and(|it| defect.cause.operators.is_subset(it));
+
+        entry.found.bred_as.is_some() || (has_cause && is_old(&entry.found.script.0))
     };
 
     let uncovered = (1..defect.members.len()).filter(|&place| !is_covered(place));

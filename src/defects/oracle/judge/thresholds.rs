@@ -28,7 +28,7 @@ pub(crate) const SHORT_SHARE: u32 = 4;
 pub(crate) const SHORTEST_RUN: Duration = Duration::from_millis(125);
 /// A form gets the confirm limit divided by this, so that four add a quarter to one run.
 const FORM_SHARE: u32 = 16;
-/// Below this, the solver's start is a good part of a run. So no form, look or sample gets less.
+/// Below this, the solver's start is a good part of a run.
 pub(crate) const SHORTEST_LIMIT: Duration = Duration::from_millis(250);
 /// A quick test tries so many other seeds, names or orders.
 pub(crate) const FEW_FORMS: u32 = 4;

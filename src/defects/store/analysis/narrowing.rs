@@ -8,7 +8,7 @@ use crate::defects::oracle::all_commands::stuck_query;
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::needs::Need;
 use crate::defects::reduce::property::{Condition, Judgement, Keeping, Property, Rigour, Slow};
-use crate::defects::reduce::size::MANY_TOKENS;
+use crate::defects::reduce::size::FEW_TOKENS;
 use crate::defects::store::examine::Finding;
 use crate::defects::store::masking::{masked, pieces, with_assertions};
 use crate::defects::store::signature::{Pairing, Signature};
@@ -87,7 +87,7 @@ impl Analysis<'_> {
             return Ok(Fact::Narrowed(Box::new(form)).into());
         }
 
-        if let Some(query) = query.as_ref().filter(|it| it.tokens() > MANY_TOKENS)
+        if let Some(query) = query.as_ref().filter(|it| it.tokens() > FEW_TOKENS)
             && let Some(diagnosed) = entry.signature().filter(|it| it.diagnosis.is_some())
             && diagnosed.rewrites.is_empty()
         {

@@ -9,6 +9,7 @@ use crate::defects::explain::Component;
 use crate::defects::growth::{Growing, Law, Series};
 use crate::defects::oracle::judge::Source;
 use crate::defects::oracle::verification::Trust;
+use crate::defects::store::event::{Dismissal, Fact};
 use crate::defects::store::examine::Finding;
 use crate::defects::store::tests::{AT, NUMBER, script};
 use crate::defects::store::{Entry, Found, Reduced, Stored};

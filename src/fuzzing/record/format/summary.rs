@@ -72,6 +72,9 @@ pub struct Summary {
     /// The user's seeds that did not run.
     #[serde(default)]
     pub seeds_left: u64,
+    /// The same for the unconfirmed scripts of earlier nights.
+    #[serde(default)]
+    pub unconfirmed_left: u64,
     /// Wall seconds of all that came after the search, also when the run was resumed.
     #[serde(default)]
     pub afterwards_seconds: f64,

@@ -1,4 +1,4 @@
-//! A target with planted faults, whose builds are all kept, and an examiner that runs it.
+//! A target with planted faults, and an examiner that runs it.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -62,6 +62,8 @@ pub(super) fn make_seed(operator: usize, is_wide: bool) -> Script {
 pub(super) struct Build {
     faults: BTreeSet<Fault>,
     is_reference: bool,
+    /// Whether the cache has none of the earlier builds.
+    pub(super) is_alone: bool,
 }
 
 impl Build {
@@ -131,7 +133,8 @@ impl Built for Build {
     }
 
     fn open_build(&self, name: &str) -> Option<Arc<dyn Built>> {
-        Some(Arc::new(Build { faults: serde_json::from_str(name).ok()?, is_reference: false }))
+        let faults = serde_json::from_str(name).ok().filter(|_| !self.is_alone)?;
+        Some(Arc::new(Build { faults, ..Build::default() }))
     }
 }
 
