@@ -25,8 +25,8 @@ impl<'a> Excuses<'a> {
     }
 
     /// Only a finding is known in this way. A store leaves the known slow causes out by itself.
-    pub(super) fn is_known(self, failure: &Failure<'_>) -> bool {
-        self.earlier.list_unfixed_findings().any(|it| self.trial.excuses(it, failure))
+    pub(super) fn find_known(self, failure: &Failure<'_>) -> Option<&'a Identity> {
+        self.earlier.list_unfixed_findings().find(|it| self.trial.excuses(it, failure))
     }
 }
 

@@ -55,7 +55,7 @@ pub(crate) fn read_build(run: &Path) -> Option<String> {
     Recorded::read_target(run)?.name_build()
 }
 
-/// What a decision has excused was judged in the build of that decision, and not in the run's.
+/// What a decision or an earlier night has excused was judged in their build, and not in the run's.
 fn read_excuses(run: &Path) -> BTreeMap<String, Option<String>> {
     #[derive(Deserialize)]
     struct Summary {

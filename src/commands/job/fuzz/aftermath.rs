@@ -100,6 +100,7 @@ pub(super) fn recount(
             news.extend(night.until(halt).list_defects()?);
         }
 
+        summary.aftermath.excused_in = night.until(halt).list_known(&own);
         summary.aftermath.unchecked_fault = night.find_unchecked_fault();
         let undecided = night.until(halt).find_undecided(&found);
         let doubts = change.into_iter().chain(list_doubts(summary, &store, undecided)).collect();

@@ -1,6 +1,7 @@
 //! What a run has found that no earlier one had, each cause once, and whether the target is worse
 //! than the reference in it.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
@@ -173,10 +174,19 @@ impl<'a> Night<'a> {
         all
     }
 
+    /// The names of those that an earlier night excuses, each with the build of that night.
+    pub(super) fn list_known(self, found: &[&'a Defect]) -> BTreeMap<String, Option<String>> {
+        let find_build = |finding: &&'a Defect| {
+            let known = self.excuses.find_known(&self.hearings.describe(finding))?;
+            Some((name_finding(finding), known.build.clone()))
+        };
+        found.iter().filter_map(find_build).collect()
+    }
+
     /// `None` if an earlier night has reported it.
     fn judge(self, finding: &'a Defect) -> Option<New<'a>> {
         let failure = self.hearings.describe(finding);
-        if self.excuses.is_known(&failure) {
+        if self.excuses.find_known(&failure).is_some() {
             return None;
         }
 
@@ -193,7 +203,7 @@ impl<'a> Night<'a> {
 
         let reduced = finding.folder(self.hearings.folder).join(names::REDUCED);
         let script = failure.find_telling_script().map_or(reduced, Path::to_owned);
-        let name = format!("{FINDING} {}", finding.number);
+        let name = name_finding(finding);
         Some(New { no_regression, decision, ..New::named(name, plain(&finding.because), script) })
     }
 
@@ -226,7 +236,7 @@ impl<'a> Night<'a> {
                 let scripts = || Some(vec![(self.run.path(&suspect.name), script.clone())]);
                 let failure = Failure::new(identity, Harm::Wrong(kind), scripts);
 
-                !night.excuses.is_known(&failure)
+                night.excuses.find_known(&failure).is_none()
                     && night.excuses.find_decision(&failure).is_none()
                     && !night.is_shared_by_reference(&failure)
                     && !night
@@ -238,6 +248,10 @@ impl<'a> Night<'a> {
             unchecked.find(is_open).map(|(it, _)| it.name.clone())
         })
     }
+}
+
+fn name_finding(finding: &Defect) -> String {
+    format!("{FINDING} {}", finding.number)
 }
 
 fn in_brief(cause: &CauseReport) -> String {

@@ -181,6 +181,14 @@ fn a_decision_excuses_no_wider_fault_of_a_build_that_it_has_let_pass() {
 }
 
 #[test]
+fn a_decision_on_a_known_crash_excuses_no_further_crash_of_a_later_build() {
+    let fault = |operator| Event::Break(Fault { operator, harm: Harm::Crash, is_wide: false });
+    let night = |operator| Event::Night(vec![(operator, false)], Ending::Whole);
+
+    assert_eq!(play(&[fault(0), night(0), fault(1), night(0), Event::Mark, night(1)]), Ok(()));
+}
+
+#[test]
 fn crashes_with_one_message_are_listed_once() {
     let mut build = Build::default();
     (0..2).for_each(|operator| build.add(Fault { operator, harm: Harm::Crash, is_wide: true }));

@@ -88,7 +88,7 @@ pub(super) fn link_findings(findings: &mut [Finding], out: &Path) {
 fn describe(defect: &Defect, hearings: Hearings<'_>, excuses: Excuses<'_>) -> Finding {
     let failure = hearings.describe(defect);
     let decision = excuses.find_decision(&failure).map(ToString::to_string);
-    let excuse = decision.or_else(|| excuses.is_known(&failure).then(|| "known".to_owned()));
+    let excuse = decision.or_else(|| excuses.find_known(&failure).map(|_| "known".to_owned()));
     let is_of_target = defect.accuses_one_of(std::slice::from_ref(hearings.target));
 
     Finding {

@@ -105,8 +105,8 @@ pub struct Aftermath {
     /// `summary.md` is written.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reported: Option<Vec<String>>,
-    /// For each of those that a decision has excused, the build of that decision. A later night
-    /// must not take the wider faults of this run's build as known.
+    /// For each that a decision or an earlier night has excused, the build in which that was judged.
+    /// A later night or decision must not accept the wider faults of this run's build.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub excused_in: BTreeMap<String, Option<String>>,
     /// The first suspect on which the target has failed, and which nothing has checked or excused.
