@@ -1,5 +1,5 @@
 //! Slow scripts and suspect answers → one defect per cause. `fuzz`, `triage`, `compare`, `hunt` and
-//! experiments all use this one store and one policy. [`answers`] has what is not about time.
+//! experiments all use this one store and one policy. [`hearings`] has what is not about time.
 //!
 //! The [`Store`] holds facts about candidates and is only appended to. Causes follow from those
 //! facts by their [`clues`], and the probable causes of unexamined candidates by [`probable_causes`].

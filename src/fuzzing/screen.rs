@@ -225,7 +225,7 @@ impl Screener<'_> {
             };
         let solver_seconds =
             of_other_runs + run.timed.cpu_seconds + of_references + of_comparison + observed;
-        let wasted = if reference.answer.is_solved() { 0.0 } else { of_references };
+        let wasted = if reference.answer.is_solved() || is_seed { 0.0 } else { of_references };
         self.account.all.fetch_add((solver_seconds * 1e6) as u64, Ordering::Relaxed);
         self.account.wasted.fetch_add((wasted * 1e6) as u64, Ordering::Relaxed);
         self.account.compared.fetch_add((of_comparison * 1e6) as u64, Ordering::Relaxed);
@@ -344,9 +344,8 @@ impl Screener<'_> {
         let [all, wasted] =
             [&self.account.all, &self.account.wasted].map(|time| time.load(Ordering::Relaxed));
         match () {
-            () if bred.generation == 0 || is_users_seed(bred) || wasted <= all / WASTE_ONE_IN => {
-                long
-            }
+            () if is_users_seed(bred) => self.whole_limit,
+            () if bred.generation == 0 || wasted <= all / WASTE_ONE_IN => long,
             () if bred.script.tokens() <= SMALL_TOKENS => long.min(2 * short),
             () => short,
         }

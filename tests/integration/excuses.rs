@@ -266,6 +266,22 @@ fn a_decision_covers_no_query_of_a_triage_that_its_build_answers() {
 }
 
 #[test]
+#[ignore = "a long check"]
+fn a_seed_on_which_the_reference_needs_a_while_shows_a_wrong_answer_and_a_loop() {
+    solver("cvc5@1.4.2");
+    let story = Story { cache: cache().folder().to_owned(), ..Story::begin() };
+    story.build("old", &[("(div", "LATE")]);
+
+    story.build("new", &[("(div", "UNSAT")]);
+    has(&story.night(1, &[DIV], ""), &["1 new finding"]);
+
+    story.build("new", &[("(div", "LOOP")]);
+    let options = "--limit 1s --confirm-limit 2s --no-triage --budget 3m";
+    fs::remove_dir_all(story.folder.path("nights/1")).expect("a night");
+    has(&story.night(1, &[DIV], options), &["1 new defect"]);
+}
+
+#[test]
 fn a_safe_build_of_cvc5_has_no_further_safe_mode_in_which_every_script_would_seem_experimental() {
     let folder = Folder::new("", &[]);
     assert!(solver("cvc5@1.4.2").in_safe_mode().is_some());

@@ -9,6 +9,7 @@ use crate::defects::results::scripts_at;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::parser::{ParseError, ParseOptions, parse_all};
 use msf_smt::text::log;
+use msf_smt::text::spelling::check_spelling;
 use msf_support::failure::AlreadyReported;
 use msf_support::number::positive;
 use msf_support::parallel;
@@ -115,7 +116,9 @@ fn check(file: &Path, args: &Args) -> Checked {
             say!("{}", excerpt(&text, error));
         }
     }
-    let errors: Vec<Error> = errors.into_iter().map(log::place_in_file).map(Error::from).collect();
+    let misspelt = check_spelling(file, &text, &script).err().inspect(|error| say!("{error}"));
+    let errors = errors.into_iter().map(log::place_in_file).chain(misspelt);
+    let errors: Vec<Error> = errors.map(Error::from).collect();
     Checked {
         file: name,
         valid: errors.is_empty(),

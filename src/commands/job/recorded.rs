@@ -16,7 +16,7 @@ use crate::fuzzing::record::{read_environment, read_summary};
 use crate::migrations::{self, config_of_run};
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::profile::{SolverSpec, Version};
-use msf_solvers::solver::provision::{Cache, find, known_profiles, name_build};
+use msf_solvers::solver::provision::{Cache, find, keep_build, known_profiles, name_build};
 use msf_support::stderr::say;
 use msf_support::storage::{RecordError, names, version};
 
@@ -160,4 +160,11 @@ pub(crate) fn read_standing(root: &Path, build: Option<&str>) -> anyhow::Result<
         excused_in: aftermath.excused_in,
         reported: aftermath.reported.or_else(|| (!has_reported_all).then(Vec::new)),
     })
+}
+
+/// Keeps the build for later runs. They can do without it, so a full cache fails no run.
+pub(crate) fn keep(target: &Solver) {
+    if let Err(error) = Cache::locate().and_then(|cache| keep_build(target, &cache)) {
+        say!("warning: later runs cannot ask this build, because it is not kept: {error}");
+    }
 }

@@ -18,6 +18,7 @@ use self::decisions::note_decisions;
 use self::findings::{Hunts, link_findings, list_own};
 use self::gather::Runs;
 use super::decisions::in_force;
+use super::recorded::keep;
 use crate::commands::gate::{Gate, describe_gap};
 use crate::commands::job::excuses::{Excuses, Hearings};
 use crate::commands::job::fuzz::aftermath::update_summary;
@@ -288,6 +289,10 @@ pub(super) fn triaged(
         let is_cut = has_untimed_commands || store.is_pending(&session, &required);
         let stopped = if interrupt.is_set() { Stopped::Interrupted } else { Stopped::Budget };
         let list = triaging.write(&mut store, is_cut.then_some(stopped), taken_over)?;
+        if store.build().is_some() && store.defects().next().is_some() {
+            keep(session.target.solver());
+        }
+
         let internal = store
             .entries()
             .iter()

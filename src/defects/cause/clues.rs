@@ -175,8 +175,8 @@ impl Clue {
             Clue::Release => {
                 Some(Agreement::of(cause.diagnosis?.first_bad == failure.diagnosis?.first_bad))
             }
-            Clue::Onset => Some(Agreement::of(cause.onset?.agrees_with(failure.onset?)))
-                .filter(|_| cause.diagnosis.is_none() || failure.diagnosis.is_none()),
+            Clue::Onset if cause.diagnosis.is_some() && failure.diagnosis.is_some() => None,
+            Clue::Onset => Some(Agreement::of(cause.onset?.agrees_with(failure.onset?))),
             Clue::Rewrite => compare_rewrites(cause, failure),
             Clue::Workaround => cause.find_shared_workaround(failure).map(|_| Agreement::Near),
             Clue::Component => compare_components(cause, failure),

@@ -103,21 +103,18 @@ fn decides(clue: Clue, agreement: Agreement) -> bool {
 }
 
 fn is_beyond_doubt(cause: &Clues<'_>, failure: &Clues<'_>) -> bool {
+    use Clue::{Kind, Manner, Onset, Original, Release, Shape, SufficientRewrite};
     let mut equal = 0;
 
     for (clue, agreement) in list_shared(cause, failure) {
-        match (clue, agreement) {
-            (Clue::Original | Clue::Shape, Agreement::Different)
-            | (_, Agreement::Compatible | Agreement::Empty) => {}
-            // Nearly all failures of a night share the first four, and the last is a rewrite again.
-            (
-                Clue::Kind | Clue::Release | Clue::Onset | Clue::Manner | Clue::SufficientRewrite,
-                Agreement::Equal,
-            ) => {}
-            (_, Agreement::Equal) => equal += 1,
-            (_, Agreement::Less | Agreement::More | Agreement::Near | Agreement::Different) => {
-                return false;
-            }
+        // Nearly all failures of a night share the first four, and the last is a rewrite again.
+        let is_telling = !matches!(clue, Kind | Release | Onset | Manner | SufficientRewrite);
+
+        match agreement {
+            Agreement::Equal => equal += usize::from(is_telling),
+            Agreement::Compatible | Agreement::Empty => {}
+            _ if matches!(clue, Original | Shape) => {}
+            _ => return false,
         }
     }
     equal >= 2

@@ -27,10 +27,13 @@ pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
         return Ok(vec![path.to_owned()]);
     }
 
-    let (scripts, skipped): (Vec<_>, Vec<_>) = files_below(path)?
+    let (scripts, mut skipped): (Vec<_>, Vec<_>) = files_below(path)?
         .into_iter()
         .filter(|file| !file.to_string_lossy().ends_with(".expected.out"))
         .partition(|file| is_script(file));
+    // A hidden file, such as `.gitkeep`, was never meant as a script.
+    skipped
+        .retain(|file| !file.file_name().is_some_and(|it| it.as_encoded_bytes().starts_with(b".")));
     if let Some(first) = skipped.first() {
         note::once(&format!(
             "{}: {} skipped, such as {}: scripts end in .smt2 or .smt, optionally followed by \

@@ -222,6 +222,8 @@ pub(crate) struct Work<'a> {
     pub(super) parts: Vec<Script>,
     /// The candidate's own limit, if it comes from a comparison.
     pub(super) limit: Option<Duration>,
+    /// Whether the candidate of a search is judged as a user's script is.
+    pub(super) is_users: bool,
     /// The earlier builds on which the candidate is to be tried.
     pub(super) builds: BTreeSet<String>,
     /// CPU seconds after which a reduction pauses.
@@ -238,6 +240,7 @@ impl<'a> Work<'a> {
             facts: Vec::new(),
             parts: Vec::new(),
             limit: None,
+            is_users: false,
             builds: BTreeSet::new(),
             most_seconds: f64::INFINITY,
             threads,

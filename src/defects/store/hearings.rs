@@ -165,7 +165,7 @@ impl Store {
         match &found.bred_as {
             _ if found.is_known() => {}
             Some((id, _)) => {
-                self.add_incident(incident, (*id, generation), Owner::of(found.is_generated))
+                self.add_incident(incident, (*id, generation), Owner::of(found.is_generated));
             }
             None => {
                 let name = name_incident(&found.name, incident.suspicion);

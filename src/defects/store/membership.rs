@@ -93,8 +93,18 @@ impl Pair<'_> {
 }
 
 /// Whether the build of a known script fails on a candidate too. Without that build, their causes
-/// must be the same beyond doubt.
+/// must be the same beyond doubt. A reduction can slip from a new cause to a known one, so the
+/// script before it must fit too.
 fn may_excuse(known: &Entry, candidate: &Entry) -> bool {
     let is_same = || compare(&known.list_clues(), &candidate.list_clues()).strength == Match::Same;
-    candidate.may_be_as_old_as(known) || (!candidate.is_newer_than(known) && is_same())
+    let has_slipped = || {
+        let before = candidate.narrowed.as_ref().and_then(|it| it.signature.as_ref());
+        let signatures = before.zip(known.signature());
+        signatures.is_some_and(|(ours, theirs)| {
+            !theirs.operators.is_empty() && ours.operators.is_disjoint(&theirs.operators)
+        })
+    };
+
+    candidate.may_be_as_old_as(known)
+        || (!candidate.is_newer_than(known) && is_same() && !has_slipped())
 }

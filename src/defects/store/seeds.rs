@@ -2,8 +2,10 @@
 
 use super::entry::Entry;
 use super::event::Origin;
-use super::grouping::TRIES;
+use super::grouping::{Cause, TRIES};
 use super::state::Store;
+use crate::defects::oracle::candidate::is_quick_as_recorded;
+use crate::defects::reports::candidate::SearchRun;
 use msf_smt::smtlib::script::Script;
 
 impl Store {
@@ -30,11 +32,20 @@ impl Store {
             || (is_decided && !cause.better_examples(&self.entries).contains(&id))
     }
 
+    /// Whether it is a seed on which the reference takes longer than a search allows.
+    pub(super) fn is_demanding_seed(&self, id: usize) -> bool {
+        let entry = &self.entries[self.whole(id)];
+        let limit = self.setting().conditions.limit_seconds;
+        let is_quick = |it: &SearchRun| is_quick_as_recorded(&it.answer, it.cpu_seconds, limit);
+
+        entry.found.origin == Origin::Seed
+            && entry.search.as_ref().is_some_and(|it| !is_quick(&it.reference))
+    }
+
     /// The seeds of the defect with this number, as they were found.
     pub(crate) fn list_seeds_of(&self, number: u32) -> impl Iterator<Item = &Script> {
         let cause = self.defects().find(move |it| it.number == Some(number));
-        let found =
-            cause.into_iter().flat_map(|it| it.members()).map(|it| &self.entries[it.0].found);
+        let found = cause.into_iter().flat_map(Cause::members).map(|it| &self.entries[it.0].found);
         found.filter(|it| it.origin == Origin::Seed).map(|it| &it.script.0)
     }
 }

@@ -149,7 +149,9 @@ impl Session {
             Some(limit) => {
                 Thresholds { limit, ..self.limits.thresholds(judge::Source::Comparison) }
             }
-            None if self.has_users_scripts => self.limits.thresholds(judge::Source::User),
+            None if self.has_users_scripts || work.is_users => {
+                self.limits.thresholds(judge::Source::User)
+            }
             None => self.limits.thresholds(judge::Source::Search),
         }
     }

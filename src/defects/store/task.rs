@@ -33,6 +33,8 @@ pub(crate) struct Task {
     subject: Subject,
     /// The earlier builds on which its candidate is to be tried.
     builds: BTreeSet<String>,
+    /// Whether its candidate comes from a search, but is judged as a user's script is.
+    is_users: bool,
     /// CPU seconds after which a reduction pauses.
     most_seconds: f64,
 }
@@ -78,7 +80,8 @@ impl Task {
         let cause = store.grouping.cause_of(id).filter(|_| step == Step::TryEarlierBuild);
         let builds = cause.map_or_default(|it| it.list_untried_builds(id, &store.entries));
 
-        Task { step, id, subject, builds, most_seconds: plan.most_seconds(store, step) }
+        let is_users = matches!(subject, Subject::Candidate(_)) && store.is_demanding_seed(id);
+        Task { step, id, subject, builds, is_users, most_seconds: plan.most_seconds(store, step) }
     }
 
     /// `None` if it is about a suspect or a finding.
@@ -99,6 +102,7 @@ impl Task {
             Subject::Candidate(entry) => {
                 let mut work = Work {
                     limit: entry.found.limit,
+                    is_users: self.is_users,
                     builds: self.builds.clone(),
                     most_seconds: self.most_seconds,
                     ..Work::new(threads, interrupt)

@@ -12,14 +12,17 @@ use super::running::FuzzRun;
 use super::setup::Source;
 use super::stopping::StopReason;
 use crate::defects::oracle::candidate::{Failing, candidate};
+use crate::defects::oracle::judge::thresholds::clearly_within;
 use crate::defects::oracle::needs::Need;
 use crate::fuzzing::config::CoverageMode;
 use crate::fuzzing::record::format::{EvaluationRow, FirstRanking};
 use crate::fuzzing::record::{Recorded, ScreeningDetails};
+use crate::fuzzing::screen::is_users_seed;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_solvers::coverage::reward;
 use msf_solvers::evaluate::EvaluateError;
 use msf_solvers::evaluate::evaluation::{BredScript, Evaluated, Observation, Screened};
+use msf_solvers::evaluate::runtime::ran_out;
 use msf_support::storage::RecordError;
 
 /// The evaluations of a generation.
@@ -269,7 +272,13 @@ impl<'a> FuzzRun<'a> {
             && !Need::all_of(&evaluated.bred.script).iter().any(
                 |it| matches!(it, Need::Option(_) | Need::Tactic(_))
             );
-        if evaluated.valid && (gives_up || known.is_slow(config)) {
+        // A user's test that the target has lost counts although the reference needs a while.
+        let is_lost = config.screens
+            && is_users_seed(&evaluated.bred)
+            && ran_out(&observed.target, config.limit)
+            && observed.reference.answer.is_solved()
+            && observed.reference.cpu_seconds <= clearly_within(config.limit).as_secs_f64();
+        if evaluated.valid && (gives_up || is_lost || known.is_slow(config)) {
             self.save_candidate(&known, text, answered_by, samples)?;
             self.state.totals.candidates += 1;
             self.shown.candidates += 1;

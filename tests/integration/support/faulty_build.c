@@ -11,7 +11,7 @@
 #define FAULTS
 #endif
 
-enum harm { NONE, CRASH, LATE_CRASH, UNSAT, LOOP };
+enum harm { NONE, CRASH, LATE_CRASH, UNSAT, LOOP, LATE };
 
 static const struct {
     const char *text;
@@ -33,10 +33,11 @@ static enum harm find_harm(const char *path) {
 
 int main(int count, char **arguments) {
     enum harm harm = find_harm(arguments[count - 1]);
+    int is_late = harm == LATE_CRASH || harm == LATE;
 
-    while (harm == LOOP || (harm == LATE_CRASH && clock() < CLOCKS_PER_SEC / 3)) continue;
+    while (harm == LOOP || (is_late && clock() < CLOCKS_PER_SEC / 3)) continue;
     if (harm == UNSAT) return puts("unsat") < 0;
-    if (harm != NONE) {
+    if (harm == CRASH || harm == LATE_CRASH) {
         fputs("ASSERTION VIOLATION\nFile: vector.h\nLine: 1\nindex < size\n", stderr);
         abort();
     }

@@ -124,11 +124,12 @@ fn list_doubts(summary: &Summary, store: &Store, undecided: Option<&Defect>) -> 
             )
         }),
         (summary.seeds_left > 0).then(|| {
-            format!("the search did not run {}", counted(summary.seeds_left as usize, "seed"))
+            let seeds = counted(summary.seeds_left as usize, "seed");
+            format!("the search did not run {seeds}, so give it a larger budget")
         }),
         store
             .find_unsettled_seed()
-            .map(|it| format!("a slow seed is left unexamined, candidate {}", it.found.name)),
+            .map(|it| format!("a slow seed is left unexamined, candidate {}, which --resume with a larger --budget examines", it.found.name)),
     ];
     doubts.into_iter().flatten().collect()
 }

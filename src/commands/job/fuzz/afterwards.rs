@@ -8,16 +8,14 @@ use std::time::{Duration, Instant};
 use super::Asked;
 use super::aftermath::{Failures, Unchanged, recount};
 use crate::commands::job::decisions::in_force;
-use crate::commands::job::recorded::{find_unchanged, read_answers, recorded};
+use crate::commands::job::recorded::{find_unchanged, keep, read_answers, recorded};
 use crate::commands::job::triage::{Extent, Given, TriageRequest, triaged};
 use crate::defects::store::Store;
 use crate::defects::store::views::RunFolders;
 use crate::fuzzing::config::RunConfig;
 use crate::fuzzing::record::format::Summary;
 use crate::fuzzing::run::{Report, StopReason};
-use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
-use msf_solvers::solver::provision::{Cache, keep_build};
 use msf_support::number::counted;
 use msf_support::stderr::say;
 use msf_support::storage::{RunDirectory, names};
@@ -125,13 +123,6 @@ fn tell_of_unchecked(summary: &Summary) {
     if let Some(count @ 1..) = summary.aftermath.unjudged_suspects {
         let answers = counted(count as usize, "suspect answer");
         say!("hunt: {answers} not checked, because the budget was used up");
-    }
-}
-
-/// Keeps the build for later nights. They can do without it, so a full cache fails no run.
-fn keep(target: &Solver) {
-    if let Err(error) = Cache::locate().and_then(|cache| keep_build(target, &cache)) {
-        say!("warning: later runs cannot ask this build, because it is not kept: {error}");
     }
 }
 

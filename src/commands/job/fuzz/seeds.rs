@@ -166,7 +166,7 @@ pub(super) fn texts(seeds: &[(String, Script)]) -> Vec<(String, String)> {
 }
 
 /// The `users` seeds among what earlier runs pass on: after their unchecked faults, and before their
-/// unconfirmed scripts, which can fill a night. A script that needs their `--theory` files or solvers is left out.
+/// slow scripts, which can fill a night. A script that needs their `--theory` files or solvers is left out.
 pub(super) fn with_inherited(
     users: Vec<(String, Script)>,
     earlier: &Earlier,
@@ -207,7 +207,7 @@ pub(super) fn with_inherited(
         }
         scripts
     });
-    Ok([faults, fixed, users, unconfirmed, corpus].into_iter().flatten().collect())
+    Ok([faults, users, fixed, unconfirmed, corpus].into_iter().flatten().collect())
 }
 
 /// Seeds from the record.

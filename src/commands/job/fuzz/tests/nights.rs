@@ -19,7 +19,7 @@ use crate::defects::reports::candidate::{SearchResult, SearchRun};
 use crate::defects::shape::class_of;
 use crate::defects::store::import::Scope;
 use crate::defects::store::views::RunFolders;
-use crate::defects::store::{Candidate, Examine, Goal, Origin, Owner, Plan, Store, Stored};
+use crate::defects::store::{Candidate, Examine, Goal, Origin, Owner, Place, Plan, Store, Stored};
 use crate::fuzzing::record::format::Summary;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
@@ -191,7 +191,7 @@ fn evaluate(
             search,
             origin: Origin::Seed,
             is_generated: true,
-            place: Some(Default::default()),
+            place: Some(Place::default()),
         };
         folders.add(store, candidate, None)?;
     } else if let Some(suspicion) = Suspicion::of(&ours.answer, &theirs.answer)
