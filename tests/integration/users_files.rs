@@ -52,7 +52,7 @@ fn a_folder_gives_all_its_scripts_and_their_names_stay_text() {
     folder.write("in/d.smt2.zst", zstd::encode_all(SCRIPT.as_bytes(), 1).expect("bytes"));
     has(
         &folder.run("matrix in --solver z3str3 --limit '1 min' --out m"),
-        &["| B | sat", "| c | sat", "| d | sat", "2 files skipped", "60 s"],
+        &["| B | sat", "| c | sat", "| d | sat", "1 file skipped", "60 s"],
     );
     for table in ["m/matrix.csv", "m/runs.csv"] {
         has(&folder.read(table), &["\n'=2+3,"]);

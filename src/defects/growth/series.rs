@@ -223,15 +223,25 @@ impl Measuring<'_> {
 
     /// Makes further runs while the times are only steep.
     fn seek_law(&mut self) -> Result<()> {
+        self.repeat_while_steep()?;
+
+        // The prolonged run may give the size that was missing for a repetition.
+        if self.is_only_steep() {
+            self.prolong_first_timeout()?;
+            self.repeat_while_steep()?;
+        }
+        Ok(())
+    }
+
+    fn repeat_while_steep(&mut self) -> Result<()> {
         for _ in 0..MOST_REPETITIONS {
             let has_enough = find_measurable(&self.points, NOISE).len() >= FEWEST_SIZES;
             if has_enough && self.is_only_steep() {
                 self.repeat_answered_sizes()?;
-            }
-        }
 
-        if self.is_only_steep() {
-            self.prolong_first_timeout()?;
+                // A size may have been measurable only because its run was disturbed.
+                self.fill_gaps()?;
+            }
         }
         Ok(())
     }

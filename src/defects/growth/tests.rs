@@ -149,6 +149,26 @@ fn a_users_steep_exponential_gets_its_law_on_a_machine_of_any_speed() {
 }
 
 #[test]
+fn a_users_steep_exponential_gets_its_law_if_every_second_size_is_disturbed_once() {
+    let formulas = Formulas([|n| 1e-7 * 3_f64.powf(n), linear]);
+
+    for percent in 50..450 {
+        let sizes = RefCell::new(BTreeSet::new());
+        let machine = ruled(|role, sized, limit| {
+            let is_first = role == Role::Target && sizes.borrow_mut().insert(sized.size);
+            let load = if is_first && sized.size % 2 == 0 { 2.5 } else { 1.0 };
+            let slowness = load * f64::from(percent) / 100.0;
+
+            let run = formulas.time(role, sized, limit / slowness)?;
+            Ok(Measured { seconds: slowness * run.seconds, ..run })
+        });
+
+        let law = find_law(USERS_DEMAND, &machine);
+        assert!(law.ends_with("^n"), "{law} at {percent} %");
+    }
+}
+
+#[test]
 fn a_users_script_gets_its_law_despite_disturbed_runs_but_none_if_it_is_irregular() {
     // The target's first run at some sizes takes six times as long.
     let sizes = RefCell::new(BTreeSet::new());
