@@ -139,17 +139,17 @@ impl Screener<'_> {
         interrupt: &Interrupt,
     ) -> Result<Screened, EvaluateError> {
         let ScreeningLimits { first, last, last_work, .. } = self.limits;
+        let is_seed = is_users_seed(bred);
         let referred = OnceCell::new();
         let goes_on = || {
             let refer = || self.refer(bred, interrupt);
-            !is_known && is_answered(Some(referred.get_or_init(refer)))
+            is_seed || (!is_known && is_answered(Some(referred.get_or_init(refer))))
         };
         let pause = Pause { after_seconds: first.as_secs_f64(), goes_on: &goes_on };
-        let is_seed = is_users_seed(bred);
         let step = target::Step {
             limit: if is_seed { self.whole_limit } else { last },
             most_work: last_work.filter(|_| !is_seed),
-            pause: (!is_seed).then_some(pause),
+            pause: Some(pause),
             counts: self.reads_counters,
             breakpoints: None,
             is_sampled: true,

@@ -76,7 +76,7 @@ fn a_changed_default_is_named_and_an_experimental_operator_is_ranked_last() {
 
 #[test]
 #[ignore = "a long check"]
-fn a_known_change_covers_its_component_until_the_solver_is_built_again() {
+fn a_known_change_covers_a_script_of_its_component_on_which_its_build_is_slow_too() {
     let folder = Folder::new(SLOW, &["z3@5.4.2", "z3@5.5.0", "cvc5@1.4.2"]);
     folder.write("b.smt2", ALSO_SLOW);
     folder.link("z3", "z3@5.5.0");
@@ -91,11 +91,11 @@ fn a_known_change_covers_its_component_until_the_solver_is_built_again() {
     let second = folder.run(&format!("{fuzz} --seeds b.smt2 --out nights/2"));
     has(&second, &["1 with a cause already found"]);
 
-    // One further byte makes it another build, which may have a fault of its own.
+    // One further byte makes it another build, so the first night's build is asked.
     let rebuilt = [std::fs::read(folder.path("z3")).expect("a build"), vec![0]].concat();
     std::fs::copy(folder.path("z3"), folder.path("rebuilt")).expect("an executable");
     folder.write("rebuilt", rebuilt);
     std::fs::rename(folder.path("rebuilt"), folder.path("z3")).expect("a build");
-    folder.ends(1, &format!("{fuzz} --seeds b.smt2 --out nights/3"));
-    has(&folder.read("nights/3/summary.md"), &["1 regression", "the string solver"]);
+    let third = folder.run(&format!("{fuzz} --seeds b.smt2 --out nights/3"));
+    has(&third, &["1 with a cause already found", "not fixed yet: 1 known defect"]);
 }

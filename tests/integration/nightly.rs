@@ -50,14 +50,19 @@ fn nights() -> (Folder, String) {
 #[ignore = "a long check"]
 fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
     let (folder, fuzz) = nights();
-    folder.run(&format!("{fuzz} --fail-on-regression --seeds a.smt2 --no-confirm --out nights/1"));
+    folder.ends(
+        5,
+        &format!("{fuzz} --fail-on-regression --seeds a.smt2 --no-confirm --out nights/1"),
+    );
     has(&folder.read("nights/1/summary.md"), &["# 0 new defects", "1 further candidate"]);
 
     // This run takes it as known, and so neither tries nor reports it.
     folder.run(&format!("{fuzz} --seeds easy.smt2 --out nights/1a"));
 
+    // The user's seed comes first.
+    let longer = fuzz.replace("--evaluations 1", "--evaluations 2");
     let said =
-        folder.ends(1, &format!("{fuzz} --fail-on-regression --seeds easy.smt2 --out nights/2"));
+        folder.ends(1, &format!("{longer} --fail-on-regression --seeds easy.smt2 --out nights/2"));
     has(&said, &["that the runs of --known left unconfirmed"]);
     has(
         &folder.read("nights/2/summary.md"),
@@ -84,7 +89,7 @@ fn a_regression_that_one_night_did_not_confirm_fails_the_next() {
 
 #[test]
 #[ignore = "a long check"]
-fn fail_on_defect_fails_once_and_takes_every_earlier_candidate_as_known() {
+fn fail_on_defect_fails_once_and_takes_no_unreported_candidate_as_known() {
     let (folder, fuzz) = nights();
     let fuzz = format!("{fuzz} --fail-on-defect --no-triage --seeds a.smt2");
     folder.ends(1, &format!("{fuzz} --out nights/1"));
@@ -92,8 +97,8 @@ fn fail_on_defect_fails_once_and_takes_every_earlier_candidate_as_known() {
 
     std::fs::remove_dir_all(folder.path("nights")).expect("a folder");
     std::fs::create_dir(folder.path("nights")).expect("a folder");
-    folder.run(&format!("{fuzz} --no-confirm --out nights/1"));
-    folder.run(&format!("{fuzz} --out nights/2"));
+    folder.ends(5, &format!("{fuzz} --no-confirm --out nights/1"));
+    folder.ends(1, &format!("{fuzz} --out nights/2"));
 }
 
 #[test]

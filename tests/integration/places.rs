@@ -23,6 +23,10 @@ fn search(folder: &Folder, run: usize, options: &str) {
          --seeds seeds{run} --evaluations {SCRIPTS} --limit 1s --confirm-limit 1s --no-learn \
          --no-confirm --no-triage --no-hunt --out run{run} {options}"
     ));
+
+    // A seed gets no probable cause, so these stand for scripts that the search has bred.
+    let store = format!("run{run}/defects.jsonl");
+    folder.write(&store, folder.read(&store).replace(r#""origin":"seed""#, r#""origin":"input""#));
 }
 
 fn count(value: &Value) -> usize {

@@ -325,12 +325,12 @@ impl Arguments {
         })
     }
 
-    /// A job that fails for regressions must not pass over one that an earlier night had no time to
-    /// confirm.
+    /// A job that can fail must not pass over a defect that an earlier night had no time to confirm.
     fn scope(&self) -> Scope {
         match &self.resume {
             Some(root) => job::scope_of(root),
             None if self.fail_on_regression => Scope::Confirmed,
+            None if self.fail_on_defect => Scope::Reported,
             None => Scope::Unrefuted,
         }
     }

@@ -136,7 +136,9 @@ pub(crate) enum Scope {
     /// All that it has met, so that the later run finds others.
     #[default]
     Unrefuted,
-    /// Only those that it has reported, so that none hides a regression that nobody was told of.
+    /// Only those that it has reported, so that none hides a defect that nobody was told of.
+    Reported,
+    /// Of those, only the ones whose judgement still holds, so that none hides a regression.
     Confirmed,
 }
 
@@ -178,7 +180,7 @@ pub(crate) fn as_known(
     let mut seen: HashSet<u128> = known.map(|it| canonical_hash(it.script())).collect();
 
     for (id, entry) in met(other) {
-        let is_in_scope = scope == Scope::Unrefuted || is_reported(other, id, standing);
+        let is_in_scope = scope == Scope::Unrefuted || is_reported(other, id, scope, standing);
         if !is_in_scope || !(seen.insert(canonical_hash(entry.script())) || entry.is_confirmed()) {
             continue;
         }
@@ -250,13 +252,14 @@ pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store, standing: 
 fn find_unconfirmed<'a>(store: &'a Store, standing: &Standing) -> Vec<&'a Entry> {
     let mut covered = HashSet::new();
     for (cause, probable) in store.grouping.with_probable(&store.entries) {
-        if is_reported(store, cause.best, standing) {
+        if is_reported(store, cause.best, Scope::Confirmed, standing) {
             let sample = choose_varied(&probable, MOST_PROBABLE, &store.entries);
             covered.extend(probable.into_iter().filter(|id| !sample.contains(id)));
         }
     }
 
-    let is_open = |id: usize| !is_reported(store, id, standing) && !covered.contains(&id);
+    let is_open =
+        |id: usize| !is_reported(store, id, Scope::Confirmed, standing) && !covered.contains(&id);
     let mut open: Vec<&Entry> =
         met(store).filter(|&(id, _)| is_open(id)).map(|(_, it)| it).collect();
     let hidden = store.defects().flat_map(|cause| cause.hidden_regressions(&store.entries));
@@ -298,11 +301,12 @@ fn met(store: &Store) -> impl Iterator<Item = (usize, &Entry)> {
 }
 
 /// Whether this run has reported a candidate's cause, an earlier one had, or the user has named it.
-fn is_reported(store: &Store, id: usize, standing: &Standing) -> bool {
+fn is_reported(store: &Store, id: usize, scope: Scope, standing: &Standing) -> bool {
+    let holds = |entry| scope == Scope::Reported || standing.upholds(entry);
     let was_told = |id: usize| {
         let entry = &store.entries[id];
         let origin = entry.found.origin;
-        origin == Origin::KnownScript || (origin == Origin::KnownDefect && standing.upholds(entry))
+        origin == Origin::KnownScript || (origin == Origin::KnownDefect && holds(entry))
     };
 
     match store.grouping.cause_of(id) {
@@ -310,7 +314,7 @@ fn is_reported(store: &Store, id: usize, standing: &Standing) -> bool {
         Some(cause) => {
             let best = &store.entries[cause.best];
             let name = name_defect(cause.number.unwrap_or(0));
-            best.is_confirmed() && standing.has_reported(&name) && standing.upholds(best)
+            best.is_confirmed() && standing.has_reported(&name) && holds(best)
         }
         None => was_told(id),
     }

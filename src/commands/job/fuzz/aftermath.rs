@@ -129,7 +129,10 @@ fn list_doubts(summary: &Summary, store: &Store, undecided: Option<&Defect>) -> 
         }),
         store
             .find_unsettled_seed()
-            .map(|it| format!("a slow seed is left unexamined, candidate {}, which --resume with a larger --budget examines", it.found.name)),
+            .map(|it| {
+                let name = &it.found.name;
+                format!("a slow seed is left unexamined, candidate {name}, for lack of budget or by --no-confirm")
+            }),
     ];
     doubts.into_iter().flatten().collect()
 }

@@ -83,8 +83,8 @@ impl Earlier {
             parts_at(whole_record(path))?.iter().try_for_each(|part| earlier.add(part))?;
         }
         earlier.runs.order_by_key(|run| run.started_at);
-        earlier.defects.retain(|_, it| scope == Scope::Unrefuted || !it.was_no_regression);
-        earlier.takes_over = scope == Scope::Confirmed && !earlier.runs.is_empty();
+        earlier.defects.retain(|_, it| scope != Scope::Confirmed || !it.was_no_regression);
+        earlier.takes_over = scope != Scope::Unrefuted && !earlier.runs.is_empty();
         Ok(earlier)
     }
 
@@ -289,11 +289,11 @@ impl Earlier {
         Ok(())
     }
 
-    /// The patterns of the runs that must hide nothing. A fixed defect loses its own. If only a
-    /// regression fails the job, a pattern holds only in the build in which its defect was one.
+    /// The patterns of the runs that must hide nothing. A fixed defect loses its own. If the job
+    /// can fail, a pattern holds only in the build in which its defect was a regression.
     /// This follows [`Self::recheck`].
     pub(super) fn outdated_patterns(&self, store: &Store) -> anyhow::Result<BTreeSet<String>> {
-        let is_strict = self.scope == Scope::Confirmed;
+        let is_strict = self.scope != Scope::Unrefuted;
         let mut outdated = Vec::new();
         let mut standing = Vec::new();
         for entry in store.entries() {
