@@ -1,10 +1,10 @@
 //! What `maud` leaves to us when text from files and solvers goes into HTML and XML.
 
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// The text of a whole document. `maud` lets control characters through, and XML forbids them even
 /// when they are escaped, so they are replaced.
-pub(super) fn finish(document: Markup) -> String {
+pub(super) fn finish(document: Html) -> String {
     document.into_string().replace(is_forbidden, "\u{fffd}")
 }
 
@@ -14,7 +14,7 @@ fn is_forbidden(c: char) -> bool {
 
 /// A sentence for people, with what stands between two backticks as code; a backtick without a
 /// second one stays.
-pub(super) fn prose(text: &str) -> Markup {
+pub(super) fn prose(text: &str) -> Html {
     let parts: Vec<&str> = text.split('`').collect();
     html! {
         @for (position, part) in parts.iter().enumerate() {
@@ -25,7 +25,7 @@ pub(super) fn prose(text: &str) -> Markup {
     }
 }
 
-pub(super) fn join(parts: impl IntoIterator<Item: Render>, separator: impl Render) -> Markup {
+pub(super) fn join(parts: impl IntoIterator<Item: ToHtml>, separator: impl ToHtml) -> Html {
     html! {
         @for (position, part) in parts.into_iter().enumerate() {
             @if position > 0 { (separator) }

@@ -3,7 +3,7 @@
 
 use std::fmt::Write;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use plotters_backend::BackendCoord;
 
 use super::canvas::{Align, Drawing, Mark, STEPS, What};
@@ -54,7 +54,7 @@ pub(in crate::report) fn render(
     title: &str,
     description: &str,
     styles: Styles,
-) -> Markup {
+) -> Html {
     let Drawing { width, height, .. } = drawing;
     let is_file = styles == Styles::Own;
     html! {
@@ -73,7 +73,7 @@ pub(in crate::report) fn render(
     }
 }
 
-fn render_group(group: &[Mark]) -> Markup {
+fn render_group(group: &[Mark]) -> Html {
     let Mark { what, ink, opacity, title } = &group[0];
     let fill = format!("f-{}", ink.name());
     let stroke = format!("k-{}", ink.name());

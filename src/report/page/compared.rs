@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::markdown::render_report;
 use super::smt::highlight;
@@ -26,7 +26,7 @@ pub(in crate::report) fn html(compared: &Compared, figures: &[Figure], out: &Pat
     render_page(&compared.title(), &sections, false)
 }
 
-fn render_verdicts(compared: &Compared) -> Markup {
+fn render_verdicts(compared: &Compared) -> Html {
     let scores = Table::of(["target", "reference"].into_iter().zip(compared.scores.both()))
         .column("solver", |(role, it)| Cell::text(&format!("{} ({role})", it.solver)))
         .column("solved", |(_, it)| Cell::count(it.solved as u64))
@@ -73,7 +73,7 @@ fn explain(verdict: Verdict) -> &'static str {
     }
 }
 
-fn render_causes(compared: &Compared, out: &Path) -> Markup {
+fn render_causes(compared: &Compared, out: &Path) -> Html {
     let open = compared.new_regressions().filter(|row| row.change.is_none());
     let open = open.filter(|row| row.outcome.verdict.is_loss()).count();
 
@@ -89,7 +89,7 @@ fn render_causes(compared: &Compared, out: &Path) -> Markup {
     }
 }
 
-fn render_change(change: &Change, out: &Path) -> Markup {
+fn render_change(change: &Change, out: &Path) -> Html {
     html! {
         article {
             h3 { (format!("Defect {:03}", change.number)) }
@@ -109,7 +109,7 @@ fn render_change(change: &Change, out: &Path) -> Markup {
     }
 }
 
-fn render_queries(compared: &Compared) -> Markup {
+fn render_queries(compared: &Compared) -> Html {
     let table = Table::of(&compared.queries)
         .column("verdict", |it| {
             let known = if it.known { " (known)" } else { "" };

@@ -1,6 +1,6 @@
 //! An experiment's tables: the paper's columns beside ours, and each arm against the baseline.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::table::{Cell, Table};
 use crate::experiments::tables;
@@ -8,7 +8,7 @@ use crate::report::study::Study;
 
 /// The tables of all experiments that the study is about, the first of each open and the others
 /// folded.
-pub(super) fn render(study: &Study, tables: &[Vec<tables::Table>]) -> Markup {
+pub(super) fn render(study: &Study, tables: &[Vec<tables::Table>]) -> Html {
     html! {
         @for (experiment, tables) in study.experiments.iter().zip(tables) {
             @if tables.is_empty() {
@@ -23,7 +23,7 @@ pub(super) fn render(study: &Study, tables: &[Vec<tables::Table>]) -> Markup {
     }
 }
 
-fn render_table(own: &tables::Table) -> Markup {
+fn render_table(own: &tables::Table) -> Html {
     let mut table = Table::of(&own.rows);
     for (column, heading) in own.headings.iter().enumerate() {
         table = table.column(heading, |row| cell(column, &row[column]));

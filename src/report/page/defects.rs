@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::smt;
 use super::table::{Cell, Table};
@@ -24,7 +24,7 @@ const CONFIRMED_SHOWN: usize = 100;
 const ANCESTORS: usize = 8;
 
 /// All candidates of the runs, folded by arm.
-pub(super) fn render(study: &Study) -> Markup {
+pub(super) fn render(study: &Study) -> Html {
     html! {
         p {
             "A " em { "candidate" } " is a script that the target did not answer within the limit, \
@@ -36,7 +36,7 @@ pub(super) fn render(study: &Study) -> Markup {
     }
 }
 
-fn render_arm(arm: &Arm, study: &Study) -> Markup {
+fn render_arm(arm: &Arm, study: &Study) -> Html {
     let (found, refuted) = of_runs(&arm.runs);
     let (confirmed, candidates): (Vec<_>, Vec<_>) =
         found.iter().partition(|one| one.is_confirmed());
@@ -67,7 +67,7 @@ fn render_arm(arm: &Arm, study: &Study) -> Markup {
     }
 }
 
-fn render_table(shown: Vec<&Suspicion<'_>>) -> Markup {
+fn render_table(shown: Vec<&Suspicion<'_>>) -> Html {
     let measure = |one: &Suspicion<'_>, of: fn(&EvaluationRow) -> u64| {
         one.evaluation.map_or(Cell::text(""), |row| Cell::count(of(row)))
     };
@@ -91,7 +91,7 @@ fn render_table(shown: Vec<&Suspicion<'_>>) -> Markup {
         .column("generation", |it| Cell::count(it.defect.record.generation.into()))
         .column("lineage", |it| Cell::text(&lineage(it.run, it.defect.record.id)))
         .below(below)
-        .render()
+        .to_html()
 }
 
 fn is_timeout(timing: &Timing<'_>) -> bool {
@@ -130,7 +130,7 @@ fn lineage(run: &Run, id: u32) -> String {
 }
 
 /// What unfolds below a row: the script and the commands.
-fn below(one: &Suspicion<'_>) -> Markup {
+fn below(one: &Suspicion<'_>) -> Html {
     let record = &one.defect.record;
     html! {
         details {
@@ -151,10 +151,9 @@ fn below(one: &Suspicion<'_>) -> Markup {
 }
 
 /// A preformatted text with a button that copies it.
-pub(super) fn copyable(class: &str, text: impl Render) -> Markup {
+pub(super) fn copyable(class: &str, text: impl ToHtml) -> Html {
     // The button adds the last line end itself.
-    let mut text = text.render();
-    text.0.truncate(text.0.trim_end().len());
+    let text = Html::from_already_escaped(text.to_html().into_string().trim_end().to_owned());
 
     html! {
         div.copyable {

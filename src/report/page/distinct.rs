@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::defects::copyable;
 use super::findings::render_file;
@@ -42,7 +42,7 @@ pub(super) fn render(
     found: &[Vec<Reported<'_>>],
     page: &Path,
     decisions: &Decisions,
-) -> Markup {
+) -> Html {
     let articles = |causes: &[Vec<Reported<'_>>]| {
         html! {
             div.defects {
@@ -50,7 +50,7 @@ pub(super) fn render(
             }
         }
     };
-    let fold = |summary: Markup, causes: &[Vec<Reported<'_>>]| {
+    let fold = |summary: Html, causes: &[Vec<Reported<'_>>]| {
         html! {
             @if !causes.is_empty() {
                 details.fold {
@@ -100,7 +100,7 @@ fn render_defect(
     study: &Study,
     page: &Path,
     decisions: &Decisions,
-) -> Markup {
+) -> Html {
     let Some((defect, others)) = cause.split_first() else { return html! {} };
     let name = |it: &Reported<'_>| match study.runs().count() {
         1 => format!("{:03}", it.number),
@@ -139,7 +139,7 @@ fn render_defect(
 }
 
 /// A defect that grows with size shows its small example.
-fn render_script(defect: &Reported<'_>) -> Markup {
+fn render_script(defect: &Reported<'_>) -> Html {
     let growth = defect.cause.and_then(|it| it.growth.as_ref());
     html! {
         @if growth.is_some() { p { "The script for n = " (EXAMPLE_SIZE) ":" } }
@@ -147,7 +147,7 @@ fn render_script(defect: &Reported<'_>) -> Markup {
     }
 }
 
-fn render_growth(defect: &Reported<'_>, study: &Study) -> Markup {
+fn render_growth(defect: &Reported<'_>, study: &Study) -> Html {
     let Some(growth) = defect.cause.and_then(|it| it.growth.as_ref()) else { return html! {} };
     let config = &defect.run.config;
     let figure = figure(growth, [&config.target, &config.reference]);
@@ -159,7 +159,7 @@ fn render_growth(defect: &Reported<'_>, study: &Study) -> Markup {
     svg::render(drawing, &name, &figure.title, &figure.caption, Styles::OfThePage)
 }
 
-fn render_facts(cause: &[Reported<'_>]) -> Markup {
+fn render_facts(cause: &[Reported<'_>]) -> Html {
     let Reported { triaged, cause: report, .. } = cause[0];
     let members = |it: &Reported<'_>| {
         it.cause.map(|it| it.joined.len()).or(it.triaged.map(|it| it.members.len()))
@@ -184,7 +184,7 @@ fn render_facts(cause: &[Reported<'_>]) -> Markup {
 }
 
 /// A sentence on how the target fails.
-fn behaviour(defect: &Distinct) -> Markup {
+fn behaviour(defect: &Distinct) -> Html {
     match (defect.class(), defect.severity.ratio) {
         _ if !defect.is_confirmed() => html! { "Its state is: " (defect.label()) "." },
         (Some(Class::GivesUp), _) => html! { "The target answers " code { "unknown" } "." },
@@ -196,7 +196,7 @@ fn behaviour(defect: &Distinct) -> Markup {
     }
 }
 
-fn render_releases(Releases { affected, unaffected, lucky }: &Releases, study: &Study) -> Markup {
+fn render_releases(Releases { affected, unaffected, lucky }: &Releases, study: &Study) -> Html {
     let list = |names: &[String]| join(names.iter().map(|it| study.short(it)), ", ");
     html! {
         p {
@@ -212,12 +212,12 @@ fn render_releases(Releases { affected, unaffected, lucky }: &Releases, study: &
 }
 
 /// Only files that exist are linked: a triage may end before it has sampled the stack.
-fn render_links(defect: &Reported<'_>, page: &Path) -> Markup {
+fn render_links(defect: &Reported<'_>, page: &Path) -> Html {
     let links = FILES.iter().filter_map(|(file, text)| link_to(page, &defect.folder, file, text));
     html! { p { (join(links, " \u{b7} ")) } }
 }
 
-fn render_as_found(defect: &Distinct) -> Markup {
+fn render_as_found(defect: &Distinct) -> Html {
     let names = defect.members.iter().take(SHOWN).map(|member| &member.name);
     html! {
         details {

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::defects::copyable;
 use super::history::render_decision;
@@ -27,7 +27,7 @@ pub(super) fn distinct_wrong(study: &Study) -> Vec<&Defect> {
 }
 
 /// What the hunts of all runs found; nothing if they found nothing.
-pub(super) fn render(study: &Study, decisions: &Decisions) -> Markup {
+pub(super) fn render(study: &Study, decisions: &Decisions) -> Html {
     let found: Vec<(&Run, &Defect)> = study
         .runs()
         .flat_map(|run| run.findings.iter().flatten().map(move |finding| (run, finding)))
@@ -73,7 +73,7 @@ pub(super) fn render(study: &Study, decisions: &Decisions) -> Markup {
     }
 }
 
-fn render_below(finding: &Defect, folder: &Path) -> Markup {
+fn render_below(finding: &Defect, folder: &Path) -> Html {
     let script = std::fs::read_to_string(folder.join(REDUCED)).ok();
     html! {
         details {
@@ -86,7 +86,7 @@ fn render_below(finding: &Defect, folder: &Path) -> Markup {
 }
 
 /// The script in a file that may have been deleted.
-pub(super) fn render_file(script: Option<&str>) -> Markup {
+pub(super) fn render_file(script: Option<&str>) -> Html {
     html! {
         @if let Some(script) = script { (copyable("smt", smt::highlight(script))) }
         @else { p.missing { "Its file no longer exists." } }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::markdown::render_report;
 use super::table::{Cell, Table};
@@ -12,7 +12,7 @@ use crate::defects::store::views::REPORT;
 use crate::report::escape::prose;
 use crate::report::history::{Cause, History, Sighting};
 
-pub(super) fn render(history: &History<'_>) -> Markup {
+pub(super) fn render(history: &History<'_>) -> Html {
     let came = |cause: &Cause<'_>| {
         let started = |it: &&Sighting<'_>| it.night.environment.as_ref().map(|it| it.started_at);
         Cell::tight(&cause.sightings.iter().min_by_key(started).unwrap_or(cause.first()).night.name)
@@ -38,11 +38,11 @@ pub(super) fn render(history: &History<'_>) -> Markup {
 }
 
 /// The report in the folder of a defect or finding.
-pub(super) fn render_reports(folder: &Path) -> Markup {
+pub(super) fn render_reports(folder: &Path) -> Html {
     html! { @for file in [REPORT, names::REPORT] { (render_report(&folder.join(file))) } }
 }
 
-pub(super) fn render_decision(decision: &Decision) -> Markup {
+pub(super) fn render_decision(decision: &Decision) -> Html {
     // The file may have been edited.
     let url = decision.filed.as_ref().filter(|it| it.starts_with("http"));
     html! {

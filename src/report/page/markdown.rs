@@ -2,17 +2,17 @@
 
 use std::path::Path;
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 /// Nothing if the file does not exist.
-pub(super) fn render_report(file: &Path) -> Markup {
+pub(super) fn render_report(file: &Path) -> Html {
     let Ok(text) = std::fs::read_to_string(file) else { return html! {} };
     html! { details.report { summary { "report" } (convert(&text)) } }
 }
 
 /// The file may have been edited, so it keeps no HTML and no links of its own.
-fn convert(text: &str) -> Markup {
+fn convert(text: &str) -> Html {
     let events = Parser::new_ext(text, Options::ENABLE_TABLES).filter_map(|event| match event {
         Event::Html(text) | Event::InlineHtml(text) => {
             let tags = ["<details>", "</details>", "<summary>", "</summary>"];
@@ -32,7 +32,7 @@ fn convert(text: &str) -> Markup {
 
     let mut html = String::new();
     pulldown_cmark::html::push_html(&mut html, events);
-    PreEscaped(html)
+    Html::from_already_escaped(html)
 }
 
 #[cfg(test)]
@@ -41,8 +41,8 @@ mod tests {
 
     #[test]
     fn a_table_becomes_one_and_markup_stays_text() {
-        let html =
-            convert("| a |\n| - |\n| <img src=x> [b](javascript:c) |\n\n<script>d</script>").0;
+        let html = convert("| a |\n| - |\n| <img src=x> [b](javascript:c) |\n\n<script>d</script>")
+            .into_string();
 
         assert!(html.contains("<td>&lt;img src=x&gt; b</td>"), "{html}");
         assert!(!html.contains("<script"), "{html}");

@@ -17,7 +17,7 @@ mod verdict;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use maud::{DOCTYPE, Markup, PreEscaped, Render, html};
+use maud::{DOCTYPE, Html, ToHtml, html};
 
 use super::View;
 use super::causes::{self, Reported};
@@ -94,7 +94,7 @@ pub(super) fn html(
 }
 
 /// A whole page. Each section has its name in links, its title and its content.
-fn render_page(title: &str, sections: &[(&str, &str, Markup)], reloads: bool) -> String {
+fn render_page(title: &str, sections: &[(&str, &str, Html)], reloads: bool) -> String {
     let style_sheet = themes() + &svg::style_sheet(Styles::OfThePage) + STYLE;
     finish(html! {
         (DOCTYPE)
@@ -104,8 +104,8 @@ fn render_page(title: &str, sections: &[(&str, &str, Markup)], reloads: bool) ->
                 meta http-equiv="Content-Security-Policy" content=(POLICY);
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 title { (title) }
-                style { (PreEscaped(style_sheet)) }
-                script { (PreEscaped(WATCH)) }
+                style { (Html::from_already_escaped(style_sheet)) }
+                script { (Html::from_already_escaped_const(WATCH)) }
             }
             body data-reloads[reloads] {
                 header {
@@ -124,7 +124,7 @@ fn render_page(title: &str, sections: &[(&str, &str, Markup)], reloads: bool) ->
                         section id=(name) { h2 { (title) } (content) }
                     }
                 }
-                script { (PreEscaped(SCRIPT)) }
+                script { (Html::from_already_escaped_const(SCRIPT)) }
             }
         }
     })
@@ -168,7 +168,7 @@ fn render_section(
     tables: &[Vec<tables::Table>],
     folder: &Path,
     decisions: &Decisions,
-) -> Result<Markup, ReportError> {
+) -> Result<Html, ReportError> {
     Ok(match name {
         "defects" => html! {
             (verdict::render(study, causes.len()))
@@ -207,11 +207,11 @@ fn render_section(
 }
 
 /// What holds for several plots, and would make each caption long.
-fn render_note(note: &str) -> Markup {
+fn render_note(note: &str) -> Html {
     html! { @if !note.is_empty() { p.quiet { (note) } } }
 }
 
-fn render_figures(figures: &[Figure]) -> Markup {
+fn render_figures(figures: &[Figure]) -> Html {
     let reasons: BTreeSet<_> = figures.iter().filter_map(|it| it.drawing.as_ref().err()).collect();
     html! {
         div.figures { @for figure in figures { (render_figure(figure)) } }
@@ -219,7 +219,7 @@ fn render_figures(figures: &[Figure]) -> Markup {
     }
 }
 
-fn render_figure(Figure { name, title, caption, drawing, .. }: &Figure) -> Markup {
+fn render_figure(Figure { name, title, caption, drawing, .. }: &Figure) -> Html {
     let Ok(drawing) = drawing else { return html! {} };
     let style = format!("--width:{:.0}px", drawing.width);
 
@@ -239,7 +239,7 @@ fn render_figure(Figure { name, title, caption, drawing, .. }: &Figure) -> Marku
     }
 }
 
-fn render_contradictions(study: &Study) -> Markup {
+fn render_contradictions(study: &Study) -> Html {
     let found = contradictions(study);
     if found.is_empty() {
         return html! { p { "No two answers in these plots contradict each other." } };
@@ -259,7 +259,7 @@ fn render_contradictions(study: &Study) -> Markup {
     }
 }
 
-fn render_operators(study: &Study) -> Markup {
+fn render_operators(study: &Study) -> Html {
     let mut yields = Vec::new();
     for arm in &study.arms {
         yields.extend(operator_yields(arm.runs.iter()).into_iter().map(|row| (arm, row)));
@@ -284,7 +284,7 @@ fn render_operators(study: &Study) -> Markup {
     }
 }
 
-fn render_runs(study: &Study) -> Markup {
+fn render_runs(study: &Study) -> Html {
     let number = |value: f64, places: usize| Cell::number(&grouped(value, places), value);
     let of_summary = |run: &Run, value: fn(&Summary) -> f64| {
         run.summary.as_ref().map_or(Cell::missing(), |summary| number(value(summary), 1))
@@ -308,5 +308,5 @@ fn render_runs(study: &Study) -> Markup {
         })
         .column("solver CPU [s]", |(_, run)| number(run.all_solver_seconds(), 0))
         .column("solver share [%]", |(_, run)| of_summary(run, |it| 100.0 * it.solver_share))
-        .render()
+        .to_html()
 }

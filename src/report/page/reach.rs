@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::fuzzing::record::blocks::Reached;
 use crate::fuzzing::record::format::ChangedRow;
@@ -17,7 +17,7 @@ const MOST_LISTED: usize = 200;
 const MOST_SCOPES: usize = 20;
 
 /// Nothing for a run without block coverage.
-pub(super) fn render(run: &Run) -> Result<Markup, ReportError> {
+pub(super) fn render(run: &Run) -> Result<Html, ReportError> {
     let Some(Reached { code, missed, .. }) = Reached::read(&run.root) else { return Ok(html! {}) };
     Ok(html! {
         p { (run.name) ": " (code) }
@@ -28,7 +28,7 @@ pub(super) fn render(run: &Run) -> Result<Markup, ReportError> {
     })
 }
 
-fn render_unreached(changed: &[ChangedRow]) -> Markup {
+fn render_unreached(changed: &[ChangedRow]) -> Html {
     let unreached = changed.iter().filter(|it| !it.reached);
     let scopes = largest_scopes(unreached.clone().map(|it| it.function.as_str()));
 
@@ -47,7 +47,7 @@ fn render_unreached(changed: &[ChangedRow]) -> Markup {
 }
 
 /// The outermost namespaces and classes of these functions, each with its count, the largest first.
-fn largest_scopes<'a>(functions: impl Iterator<Item = &'a str>) -> Vec<Markup> {
+fn largest_scopes<'a>(functions: impl Iterator<Item = &'a str>) -> Vec<Html> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for scope in functions.filter_map(scope) {
         *counts.entry(scope).or_default() += 1;

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::defects::copyable;
 use crate::defects::reports::links::link_between;
@@ -31,7 +31,7 @@ const FILES: [&str; 14] = [
 ];
 
 /// The section's content. `page` is the folder of the page, to which links are relative.
-pub(super) fn render(study: &Study, page: &Path) -> Markup {
+pub(super) fn render(study: &Study, page: &Path) -> Html {
     html! {
         @for Experiment { path, text, .. } in &study.experiments {
             h3 { (path.display()) }
@@ -41,7 +41,7 @@ pub(super) fn render(study: &Study, page: &Path) -> Markup {
     }
 }
 
-fn render_run(run: &Run, page: &Path) -> Markup {
+fn render_run(run: &Run, page: &Path) -> Html {
     let state = run.summary.as_ref().map_or("not finished", |summary| summary.stop_reason.as_str());
     let files = FILES.iter().filter_map(|name| link_to(page, &run.root, name, name));
     // The file of an earlier format may lack the variant and the further references.
@@ -74,7 +74,7 @@ fn render_run(run: &Run, page: &Path) -> Markup {
 }
 
 /// A link from the page in the folder `page` to a file in `folder`, if that exists.
-pub(super) fn link_to(page: &Path, folder: &Path, file: &str, text: &str) -> Option<Markup> {
+pub(super) fn link_to(page: &Path, folder: &Path, file: &str, text: &str) -> Option<Html> {
     let target = || link_between(page, folder, file);
     folder.join(file).exists().then(|| html! { a href=(target()) { (text) } })
 }

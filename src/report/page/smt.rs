@@ -1,6 +1,6 @@
 //! Scripts for readers: laid out in lines that fit, with colours.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use msf_smt::smtlib::lexer::{Lexer, TokenKind};
 
@@ -19,7 +19,7 @@ enum Expression<'a> {
 
 /// The script as HTML for a `<pre>`: each command on a line of its own, long ones broken and
 /// indented, words marked up by what they are. Text that is no script is only escaped.
-pub(super) fn highlight(text: &str) -> Markup {
+pub(super) fn highlight(text: &str) -> Html {
     if text.len() > MOST_BYTES {
         let beginning = &text[..text.floor_char_boundary(MOST_BYTES / 10)];
         return html! { (beginning) "\n; … the file has " (text.len()) " bytes in all\n" };
@@ -66,7 +66,7 @@ fn width(expression: &Expression<'_>) -> usize {
     }
 }
 
-fn render(expression: &Expression<'_>, indent: usize, is_command: bool) -> Markup {
+fn render(expression: &Expression<'_>, indent: usize, is_command: bool) -> Html {
     let parts = match expression {
         Expression::Atom(kind, word) => return render_word(*kind, word, false, is_command),
         Expression::List(parts, _) => parts,
@@ -87,7 +87,7 @@ fn render(expression: &Expression<'_>, indent: usize, is_command: bool) -> Marku
     }
 }
 
-fn render_word(kind: TokenKind, word: &str, is_head: bool, is_command: bool) -> Markup {
+fn render_word(kind: TokenKind, word: &str, is_head: bool, is_command: bool) -> Html {
     let class = match kind {
         TokenKind::String => "y-string",
         TokenKind::Numeral
@@ -123,7 +123,7 @@ mod tests {
             "\"abcdefghijklmnopqrstuvwxyz0123456789abcdef\""
         );
         let script = format!("(declare-fun x () String)\n{long}\n(check-sat)\n");
-        let shown = text_of(&highlight(&script).0);
+        let shown = text_of(&highlight(&script).into_string());
         assert!(shown.lines().all(|line| line.chars().count() <= WIDTH), "{shown}");
         assert!(
             shown.starts_with("(declare-fun x () String)\n(assert\n  (=\n    (str.++"),
@@ -137,18 +137,18 @@ mod tests {
     #[test]
     fn hostile_text_stays_text() {
         assert_eq!(
-            highlight("</pre><b>x").0,
+            highlight("</pre><b>x").into_string(),
             "<span class=\"y-command\">&lt;/pre&gt;&lt;b&gt;x</span>\n"
         );
         let unfinished = "(assert \"<img>";
-        assert_eq!(highlight(unfinished).0, "(assert &quot;&lt;img&gt;");
-        let quoted = highlight("(assert |<img src=x onerror=y>|)").0;
+        assert_eq!(highlight(unfinished).into_string(), "(assert &quot;&lt;img&gt;");
+        let quoted = highlight("(assert |<img src=x onerror=y>|)").into_string();
         assert!(!quoted.contains("<img"), "{quoted}");
         let deep = "(".repeat(MOST_BYTES);
-        assert_eq!(highlight(&deep).0, deep);
+        assert_eq!(highlight(&deep).into_string(), deep);
         assert!(
             highlight(&"<".repeat(100_000))
-                .0
+                .into_string()
                 .ends_with("&lt;\n; … the file has 100000 bytes in all\n")
         );
         assert_eq!(assertions("no script ("), 0);

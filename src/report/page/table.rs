@@ -1,13 +1,13 @@
 //! Tables that a reader can sort.
 
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 use crate::report::escape::join;
 
 /// A cell: what it says, and what it is sorted by.
 #[derive(Clone, Debug)]
 pub(super) struct Cell {
-    html: Markup,
+    html: Html,
     key: Option<f64>,
     tight: bool,
 }
@@ -15,7 +15,7 @@ pub(super) struct Cell {
 impl Cell {
     /// Text, sorted as text.
     pub(super) fn text(text: &str) -> Self {
-        Cell::html(text.render())
+        Cell::html(text.to_html())
     }
 
     /// Text that stays on one line.
@@ -45,21 +45,22 @@ impl Cell {
     }
 
     /// What is HTML already.
-    pub(super) fn html(html: Markup) -> Self {
+    pub(super) fn html(html: Html) -> Self {
         Cell { html, key: None, tight: false }
     }
 }
 
 impl PartialEq for Cell {
     fn eq(&self, other: &Self) -> bool {
-        self.html.0 == other.html.0 && self.key == other.key && self.tight == other.tight
+        let text = |cell: &Cell| cell.html.clone().into_string();
+        text(self) == text(other) && self.key == other.key && self.tight == other.tight
     }
 }
 
-impl Render for Cell {
-    fn render(&self) -> Markup {
+impl ToHtml for Cell {
+    fn append_html_to(&self, output: &mut Output) {
         let class = if self.key.is_some() { Some("n") } else { self.tight.then_some("tight") };
-        html! { td class=[class] data-key=[self.key] { (self.html) } }
+        output.push(html! { td class=[class] data-key=[self.key] { (self.html) } });
     }
 }
 
@@ -68,7 +69,7 @@ pub(super) struct Table<T> {
     items: Vec<T>,
     columns: Vec<Column>,
     /// HTML below each row, if the table has any.
-    below: Vec<Markup>,
+    below: Vec<Html>,
 }
 
 struct Column {
@@ -88,23 +89,23 @@ impl<T: Copy> Table<T> {
     }
 
     /// Adds HTML below each row.
-    pub(super) fn below(self, html: impl Fn(T) -> Markup) -> Self {
+    pub(super) fn below(self, html: impl Fn(T) -> Html) -> Self {
         Table { below: self.items.iter().copied().map(html).collect(), ..self }
     }
 }
 
-impl<T> Render for Table<T> {
+impl<T> ToHtml for Table<T> {
     /// Each row is a body of its own, so that what is below it moves with it. A column that is the
     /// same in all rows becomes a note below the table.
-    fn render(&self) -> Markup {
+    fn append_html_to(&self, output: &mut Output) {
         let (mut same, mut columns): (Vec<&Column>, Vec<&Column>) =
             self.columns.iter().partition(|it| it.is_constant());
         if columns.is_empty() {
             std::mem::swap(&mut same, &mut columns);
         }
-        let notes: Vec<Markup> = same.into_iter().filter_map(Column::note).collect();
+        let notes: Vec<Html> = same.into_iter().filter_map(Column::note).collect();
 
-        html! {
+        output.push(html! {
             div.wide {
                 table.sortable {
                     thead { tr { @for column in &columns { (column.render_heading()) } } }
@@ -121,12 +122,12 @@ impl<T> Render for Table<T> {
             @if !notes.is_empty() {
                 p.quiet { "The same in all rows \u{2014} " (join(notes, "; ")) "." }
             }
-        }
+        });
     }
 }
 
 impl Column {
-    fn render_heading(&self) -> Markup {
+    fn render_heading(&self) -> Html {
         let is_number = self.cells.first().is_some_and(|cell| cell.key.is_some());
         html! { th scope="col" class=[is_number.then_some("n")] { (self.heading) } }
     }
@@ -136,9 +137,11 @@ impl Column {
     }
 
     /// What stands for a constant column, unless it is empty.
-    fn note(&self) -> Option<Markup> {
-        let cell =
-            self.cells.first().filter(|it| !it.html.0.is_empty() && **it != Cell::missing())?;
+    fn note(&self) -> Option<Html> {
+        let cell = self
+            .cells
+            .first()
+            .filter(|it| !it.html.clone().into_string().is_empty() && **it != Cell::missing())?;
         Some(html! { (self.heading) ": " (cell.html) })
     }
 }
@@ -152,7 +155,7 @@ mod tests {
             .column("a", |row| Cell::text(row[0]))
             .column("b", |row| Cell::text(row[1]))
             .column("c", |row| Cell::text(row[2]))
-            .render()
+            .to_html()
             .into_string()
     }
 

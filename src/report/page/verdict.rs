@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::table::{Cell, Table};
 use crate::experiments::statistics::{self, median};
@@ -29,7 +29,7 @@ const CHARGED_TOLERANCE: f64 = 0.05;
 const WARNINGS_OPEN: usize = 2;
 
 /// What was found in one sentence, and the warnings. `confirmed` counts the causes.
-pub(super) fn render(study: &Study, confirmed: usize) -> Markup {
+pub(super) fn render(study: &Study, confirmed: usize) -> Html {
     let warnings = warnings(study);
     html! {
         p { b { (sentence(study, confirmed)) } }
@@ -43,7 +43,7 @@ pub(super) fn render(study: &Study, confirmed: usize) -> Markup {
 }
 
 /// The totals, the solvers and the machine.
-pub(super) fn render_totals(study: &Study, confirmed: usize) -> Result<Markup, ReportError> {
+pub(super) fn render_totals(study: &Study, confirmed: usize) -> Result<Html, ReportError> {
     Ok(html! {
         div.cards {
             @for (number, label, note) in numbers(study, confirmed) {
@@ -330,7 +330,7 @@ fn budget(run: &Run) -> String {
 }
 
 /// What the paper's Table I compares, arm by arm.
-fn render_arms(study: &Study) -> Markup {
+fn render_arms(study: &Study) -> Html {
     let mut table = Table::of(&study.arms)
         .column("arm", |arm| Cell::text(&arm.label))
         .column("runs", |arm| Cell::count(arm.runs.len() as u64))
