@@ -12,10 +12,10 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
 
     // The first call downloads them.
     find_solver("z3@5.4.2")?;
-    find_solver("cvc5@1.4.2")?;
+    find_solver("cvc5@1.5.0")?;
 
     let outcome =
-        Fuzzer::new("z3@5.4.2", "cvc5@1.4.2").budget(Duration::from_secs(seconds)).run(out)?;
+        Fuzzer::new("z3@5.4.2", "cvc5@1.5.0").budget(Duration::from_secs(seconds)).run(out)?;
     println!("{} scripts, {} defects", outcome.summary.evaluations, outcome.defects.len());
     for defect in outcome.defects {
         println!("{}: {}", defect.report.display(), defect.cause);

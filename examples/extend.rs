@@ -54,7 +54,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let generations = arguments.next().map_or(Ok(20), |text| text.parse())?;
 
     find_solver("z3@5.4.2")?;
-    find_solver("cvc5@1.4.2")?;
+    find_solver("cvc5@1.5.0")?;
 
     // A script scores the more, the fewer earlier scripts had its operators.
     let mut seen: HashMap<&str, u32> = HashMap::new();
@@ -68,7 +68,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         score
     };
 
-    let outcome = Fuzzer::new("z3@5.4.2", "cvc5@1.4.2")
+    let outcome = Fuzzer::new("z3@5.4.2", "cvc5@1.5.0")
         .add_generator("commuting", Commuting)
         .add_mutator(Negate)
         .stateful_objective("novelty", novelty)

@@ -26,8 +26,8 @@ set(MULSTRINGFUZZ_VERSION "${CMAKE_${MULSTRINGFUZZ_LANGUAGE}_COMPILER_VERSION}")
 if(NOT MULSTRINGFUZZ_COMPILER)
   # The project enables its languages later. A compiler that we cannot read is then refused at the first run.
   set(MULSTRINGFUZZ_COMPILER gcc)
-elseif(NOT CMAKE_${MULSTRINGFUZZ_LANGUAGE}_COMPILER_ID STREQUAL GNU OR NOT MULSTRINGFUZZ_VERSION MATCHES "^1[2-5]\\.")
-  message(FATAL_ERROR "${MULSTRINGFUZZ_COMPILER} is not GCC 12 to 15: set CC and CXX to one, in a new build folder")
+elseif(NOT CMAKE_${MULSTRINGFUZZ_LANGUAGE}_COMPILER_ID STREQUAL GNU OR NOT MULSTRINGFUZZ_VERSION MATCHES "^1[2-6]\\.")
+  message(FATAL_ERROR "${MULSTRINGFUZZ_COMPILER} is not GCC 12 to 16: set CC and CXX to one, in a new build folder")
 endif()
 set(MULSTRINGFUZZ_CC "${MULSTRINGFUZZ_COMPILER}" CACHE FILEPATH "The compiler of runtime.c")
 execute_process(

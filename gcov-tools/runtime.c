@@ -1,6 +1,6 @@
 /* The runtime of an instrumented solver: its execution counters live in memory that the fuzzer shares.
  *
- * Link this object before -lgcov into a program compiled by GCC 12 to 15 with --coverage. It defines what
+ * Link this object before -lgcov into a program compiled by GCC 12 to 16 with --coverage. It defines what
  * the instrumented code asks for (__gcov_init, __gcov_exit, ...), so libgcov is never pulled in
  * and no .gcda file is ever written. How the counters are shared stands in shared_counters.h, which must lie beside
  * this file. Without the variable MULSTRINGFUZZ_COUNTERS in the environment nothing is done.

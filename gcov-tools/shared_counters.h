@@ -66,6 +66,7 @@ static int counter_kinds(const struct unit *unit)
     case 0x4234: /* adds conditions */
         return 9;
     case 0x4235: /* adds paths */
+    case 0x4236:
         return 10;
     default:
         return 0;

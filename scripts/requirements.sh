@@ -21,14 +21,14 @@ major() {
 # `setup` chooses the same way (crates/solvers/src/solver/provision/compiler.rs).
 need_gcc() {
     local compiler own
-    for compiler in "${CXX:-g++}" g++ g++-1{5,4,3,2}; do
-        [[ $(major "$compiler") != 1[2-5] ]] || return 0
+    for compiler in "${CXX:-g++}" g++ g++-1{6,5,4,3,2}; do
+        [[ $(major "$compiler") != 1[2-6] ]] || return 0
     done
     own=$(major g++)
     if [ -z "$own" ]; then
         missing+=(g++)
     else
-        missing+=("g++-$((own < 12 ? 12 : 15))")
+        missing+=("g++-$((own < 12 ? 12 : 16))")
     fi
 }
 

@@ -2,7 +2,7 @@
 # Prints the path of a development tool, after installing it into the user's cache folder if it is not there. Needs no root.
 #
 #   scripts/tool.sh cargo-nextest | cargo-deny | cargo-mutants | ruff | mypy | maturin
-#   scripts/tool.sh g++-13 | g++-14 | g++-15 | actionlint      exit code 3 where neither the machine nor micromamba has it
+#   scripts/tool.sh g++-13 … g++-16 | actionlint      exit code 3 where neither the machine nor micromamba has it
 #   scripts/tool.sh mulstringfuzz-COMMIT                       our program as `cargo install` builds that commit, for comparisons
 set -euo pipefail
 tools=${MULSTRINGFUZZ_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/mulstringfuzz}/tools
@@ -38,7 +38,7 @@ ruff) version=0.17.8 ;;
 actionlint) version=1.7.12 ;;
 mypy) version=2.5.0 ;;
 maturin) version=1.17.3 ;;
-g++-1[345]) version=${name#g++-} program=$(uname -m)-conda-linux-gnu-g++ ;;
+g++-1[3-6]) version=${name#g++-} program=$(uname -m)-conda-linux-gnu-g++ ;;
 mulstringfuzz-?*) version=${name#mulstringfuzz-} program=mulstringfuzz name=mulstringfuzz ;;
 *) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2 && exit 2 ;;
 esac

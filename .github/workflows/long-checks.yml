@@ -14,9 +14,9 @@ jobs:
     timeout-minutes: 240
     steps:
       # The library is compared with that of a release.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: sudo scripts/requirements.sh --tests --long
       - run: scripts/checks/long-checks.sh

@@ -5,7 +5,7 @@
 #
 #   fuzzing    a minute for each fuzz target
 #   packages   the wheel and the crate install, and confirm a defect
-#   tests      scripts/test.sh --whole, with GCC 12 to 15
+#   tests      scripts/test.sh --whole, with GCC 12 to 16
 #
 # The output of each check is in target/long-checks/.
 set -euo pipefail
@@ -25,7 +25,7 @@ done
 
 run_whole_tests() {
     local version compilers=
-    for version in 13 14 15; do
+    for version in 13 14 15 16; do
         compilers+=$(scripts/tool.sh "g++-$version"): || return
     done
     MULSTRINGFUZZ_TEST_GCC=$compilers scripts/test.sh --whole

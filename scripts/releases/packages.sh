@@ -68,10 +68,10 @@ confirm_a_defect() (
     unset OLDPWD
     export MULSTRINGFUZZ_CACHE=$home/cache
     [ "$("$program" --version)" = "mulstringfuzz $version" ] || fail "its version is not $version"
-    "$program" setup z3@5.5.0 cvc5@1.4.2
+    "$program" setup z3@5.5.0 cvc5@1.5.0
     # Z3 5.5.0 does not answer this.
     echo '(set-logic QF_SLIA)(declare-fun a () String)(assert (distinct (str.to_int a) (str.to_int (str.++ a a))))(check-sat)' >slow.smt2
-    "$program" triage slow.smt2 --target z3@5.5.0 --reference cvc5@1.4.2 --limit 3s --confirm-limit 3s --budget 20s --out triage
+    "$program" triage slow.smt2 --target z3@5.5.0 --reference cvc5@1.5.0 --limit 3s --confirm-limit 3s --budget 20s --out triage
     grep -F ': 1 confirmed' triage/triage.md || fail "it confirms no defect"
 )
 

@@ -12,7 +12,6 @@ use super::oracle::judge::Judge;
 use super::oracle::judge::thresholds::still_slower_than;
 use super::oracle::prover::{InstalledProver, Prover};
 use super::oracle::testimony::Testimony;
-use super::oracle::worth::ModelVerdict;
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
@@ -129,8 +128,8 @@ impl Builds {
                 let may_be_wrong = match kind {
                     FindingKind::InvalidModel => theirs.model_is_wrong(),
                     FindingKind::RefutationUnsoundness => says("unsat"),
-                    FindingKind::Disagreement => true,
-                    _ => says("sat") && theirs.verdict != ModelVerdict::Satisfies,
+                    FindingKind::Disagreement | FindingKind::WrongOptimum => true,
+                    _ => says("sat") && !theirs.proves_all(),
                 };
                 Ok(may_be_wrong && theirs.symptom() == hear(self.target())?.symptom())
             }

@@ -9,7 +9,6 @@ use super::builds::{Builds, Harm};
 use super::oracle::correctness::FindingKind;
 use super::oracle::prover::Prover;
 use super::oracle::testimony::Testimony;
-use super::oracle::worth::ModelVerdict;
 use crate::defects::cause::Identity;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::process::Interrupt;
@@ -87,10 +86,11 @@ impl Trial<'_> {
 
         match kind {
             FindingKind::SolutionUnsoundness => {
-                hear(builds.target()).is_ok_and(|it| it.verdict == ModelVerdict::Satisfies)
+                hear(builds.target()).is_ok_and(|it| it.proves_all())
             }
             FindingKind::RefutationUnsoundness => {
-                hear(reference).is_ok_and(|it| it.model_is_wrong())
+                // Of several queries, the wrong model may belong to another one.
+                hear(reference).is_ok_and(|it| it.answers.len() <= 1 && it.model_is_wrong())
             }
             _ => false,
         }

@@ -6,17 +6,24 @@ use std::time::Duration;
 
 use serde::Serialize;
 
+use super::excerpts::MOST_IN_LINE;
 use super::matrix::LeftOut;
 use super::oracle::OracleError;
+use super::oracle::caveats::has_open_answer;
 use super::oracle::forms::{Change, Form};
 use super::oracle::judge::Judge;
 use super::oracle::judge::thresholds::clearly_within;
+use super::oracle::judge::whole::run_whole;
+use super::oracle::model::{has_option_of_meaning, lists_optima};
+use super::oracle::optima::{Optimum, ask_for_optima, list_other_optima};
 use super::oracle::prover::Prover;
+use super::oracle::queries::to_query;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::parallel;
+use msf_support::text::shortened;
 
 /// The result of `matrix --perturb`. The fields are the keys of its JSON.
 #[derive(Debug, Serialize)]
@@ -35,6 +42,8 @@ pub(crate) struct Stability {
     pub(crate) name: String,
     pub(crate) solver: String,
     pub(crate) verdict: Verdict,
+    /// Which two forms have different results, if any have.
+    contradiction: Option<String>,
     /// Of a script with several queries, a run is answered if it decides as many as the best run
     /// does.
     queries: usize,
@@ -52,11 +61,17 @@ pub(crate) struct Run {
     /// `None` if the run says nothing: it was refused, killed or starved.
     pub(crate) answered: Option<bool>,
     decided_queries: usize,
+    #[serde(skip)]
+    answers: Vec<Answer>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    optima: Vec<Optimum>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Verdict {
+    /// An answer or an optimum depends on the form.
+    Wrong,
     Stable,
     Unstable,
     /// Only time runs out, and no answer comes within half of the limit. Noise could explain that.
@@ -75,14 +90,26 @@ impl Stability {
         (count, limit): (u32, Duration),
         interrupt: &Interrupt,
     ) -> Result<Self, OracleError> {
+        let mut asking = script.clone();
+        ask_for_optima(&mut asking);
+
         let run = |form: Form| -> Result<Run, OracleError> {
-            let run = Judge::new(interrupt).run_form(prover, script, form, limit)?;
-            let decided_queries = run.answers().iter().filter(|it| it.is_solved()).count();
+            let run = run_whole(Judge::new(interrupt), prover, &asking, form, limit)?;
+            let answers = run.answers();
+            let decided_queries = answers.iter().filter(|it| it.is_solved()).count();
             let has_ended = run.is_solved() || matches!(run.timed.answer, Answer::Unknown(_));
             let answered = (!run.is_refused() && !run.says_nothing()).then_some(has_ended);
 
             let Timed { answer, cpu_seconds: seconds, .. } = run.timed;
-            Ok(Run { form, answer, seconds, answered, decided_queries })
+            Ok(Run {
+                form,
+                answer,
+                seconds,
+                answered,
+                decided_queries,
+                answers,
+                optima: run.optima,
+            })
         };
         let mut runs = vec![run(Form::ORIGINAL)?];
         if !runs[0].answer.is_refusal() {
@@ -92,11 +119,18 @@ impl Stability {
         for run in &mut runs {
             run.answered = run.answered.map(|has_ended| has_ended && run.decided_queries == most);
         }
-        let (verdict, queries) = (verdict(&runs, limit), script.queries().count());
+
+        let may_differ = has_open_answer(script)
+            || has_option_of_meaning(script)
+            || lists_optima(script, prover.name());
+        let queries = script.queries().count();
+        let contradiction = find_contradiction(&runs, queries).filter(|_| !may_differ);
+        let verdict = if contradiction.is_some() { Verdict::Wrong } else { verdict(&runs, limit) };
         Ok(Stability {
             name: name.to_owned(),
             solver: prover.name().to_owned(),
             verdict,
+            contradiction,
             queries,
             runs,
         })
@@ -126,6 +160,34 @@ impl Stability {
             .or_else(|| counted().max_by(order));
         Some([counted().min_by(order)?, worst?])
     }
+}
+
+/// The forms mean the same, so one of two that differ is wrong.
+fn find_contradiction(runs: &[Run], queries: usize) -> Option<String> {
+    let of_answers = |query: usize| {
+        let saying = |answer| runs.iter().find(|run| run.answers.get(query) == Some(&answer));
+        let (sat, unsat) = saying(Answer::Sat).zip(saying(Answer::Unsat))?;
+        Some(format!(
+            "the answer{} is sat with {}, but unsat with {}",
+            to_query(query, queries),
+            sat.form,
+            unsat.form
+        ))
+    };
+    let of_optima = |[one, other]: [&Run; 2]| {
+        let [ours, theirs] = list_other_optima(&one.optima, &other.optima).next()?;
+        Some(format!(
+            "the optimum of {} is {} with {}, but {} with {}",
+            ours.objective,
+            shortened(&ours.value, MOST_IN_LINE),
+            one.form,
+            shortened(&theirs.value, MOST_IN_LINE),
+            other.form
+        ))
+    };
+
+    let mut pairs = runs.iter().flat_map(|one| runs.iter().map(move |other| [one, other]));
+    (0..queries).find_map(of_answers).or_else(|| pairs.find_map(of_optima))
 }
 
 fn verdict(runs: &[Run], limit: Duration) -> Verdict {
@@ -161,6 +223,8 @@ mod tests {
                 answer: answer.clone(),
                 seconds: *seconds,
                 decided_queries: 0,
+                answers: Vec::new(),
+                optima: Vec::new(),
             };
             verdict(&runs.iter().map(run).collect::<Vec<_>>(), Duration::from_secs(10))
         };

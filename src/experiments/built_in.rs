@@ -23,7 +23,7 @@ pub(crate) fn names() -> Vec<&'static str> {
 /// The built-in experiment that `word` means, with or without `.toml`.
 pub(crate) fn named(word: &Path) -> Option<&'static str> {
     let word = word.to_str()?;
-    names().into_iter().find(|name| *name == word.strip_suffix(".toml").unwrap_or(word))
+    names().into_iter().find(|name| *name == word.trim_suffix(".toml"))
 }
 
 /// The built-in experiment of which this file is a copy.

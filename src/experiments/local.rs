@@ -198,7 +198,7 @@ fn reason(run: &Run) -> String {
     let printed = run.stderr_text();
     let last = printed.lines().rfind(|line| !line.trim().is_empty()).map(str::trim);
     match (last, run.exit) {
-        (Some(line), _) => line.strip_prefix("error: ").unwrap_or(line).to_owned(),
+        (Some(line), _) => line.trim_prefix("error: ").to_owned(),
         (None, Exit::Code(code)) => format!("it ended with exit code {code}"),
         (None, Exit::Signal(signal)) => format!("it was killed by signal {signal}"),
     }

@@ -126,8 +126,22 @@ impl Account {
     }
 }
 
-/// The references' first answer, whose it is, and the CPU seconds of all that were asked.
-type Referred = (usize, Timed, f64);
+/// The references' first answer.
+struct Referred {
+    /// Whose it is.
+    index: usize,
+    timed: Timed,
+    /// What that reference has printed for each query.
+    answers: Vec<Answer>,
+    /// CPU seconds of all that were asked.
+    seconds: f64,
+}
+
+impl Default for Referred {
+    fn default() -> Self {
+        Referred { index: 0, timed: Timed::skipped(), answers: Vec::new(), seconds: 0.0 }
+    }
+}
 
 impl Screener<'_> {
     /// Takes a script as far up as it stays interesting. One in which a known defect occurs does
@@ -165,8 +179,7 @@ impl Screener<'_> {
         }
         // Some loops count work so fast that its limit says nothing about time: the target may even
         // be the quicker one.
-        let of_reference =
-            referred.get().into_iter().flatten().map(|(_, timed, _)| timed.cpu_seconds);
+        let of_reference = referred.get().into_iter().flatten().map(|it| it.timed.cpu_seconds);
         let too_short = of_reference.fold(pause.after_seconds, f64::max);
         if run.timed.answer == Answer::Timeout
             && run.work.is_some()
@@ -182,7 +195,8 @@ impl Screener<'_> {
             run = run_target(target::Step { is_sampled: false, ..step })?;
         }
 
-        let is_open = is_beyond_judgement(&bred.script);
+        // The user has chosen a seed's options, and a hunt knows which of them excuse an answer.
+        let is_open = !is_seed && is_beyond_judgement(&bred.script);
         if is_open && matches!(run.timed.answer, Answer::InvalidModel(_)) {
             run.timed.answer = Answer::Sat;
         }
@@ -205,8 +219,9 @@ impl Screener<'_> {
             Default::default()
         };
         let referred = referred.or_else(|| wants_reference.then(|| self.refer(bred, interrupt)));
-        let (answered_by, mut reference, of_references) =
-            referred.transpose()?.unwrap_or((0, Timed::skipped(), 0.0));
+        let Referred { index: answered_by, timed: mut reference, answers, seconds: of_references } =
+            referred.transpose()?.unwrap_or_default();
+        show_contradiction(&mut run, &mut reference, &answers);
         // Tables and pages show each such pair of answers as a wrong one.
         if is_open
             && Suspicion::of(&run.timed.answer, &reference.answer) == Some(Suspicion::Contradiction)
@@ -300,7 +315,7 @@ impl Screener<'_> {
             Some(referred) if run.timed.cpu_seconds >= self.limits.first.as_secs_f64() => {
                 matches!(
                     referred,
-                    Ok((0, timed, _))
+                    Ok(Referred { index: 0, timed, .. })
                         if timed.answer.is_solved()
                             && timed.cpu_seconds < run.timed.cpu_seconds * 0.7
                 )
@@ -324,7 +339,11 @@ impl Screener<'_> {
         if timed.answer.is_solved()
             || matches!(timed.answer, Answer::Crash(_) | Answer::InvalidModel(_))
         {
-            referred.get_or_insert(Ok((0, timed, 0.0)));
+            referred.get_or_insert(Ok(Referred {
+                timed,
+                answers: other.answers,
+                ..Referred::default()
+            }));
         }
         Ok((Behaviour::new(both, &run.counters), seconds))
     }
@@ -334,7 +353,7 @@ impl Screener<'_> {
         let question = Question::new(&bred.script, limit);
         let (index, reply, seconds) =
             self.references.first_answer(&question, interrupt).map_err(failure)?;
-        Ok((index, reply.timed, seconds))
+        Ok(Referred { index, answers: reply.answers(&bred.script), timed: reply.timed, seconds })
     }
 
     /// A reference that answers most scripts gets all that a candidate allows. One that does not
@@ -359,7 +378,21 @@ pub(crate) fn is_users_seed(bred: &BredScript) -> bool {
 }
 
 fn is_answered(referred: Option<&Result<Referred, EvaluateError>>) -> bool {
-    matches!(referred, Some(Ok((_, timed, _))) if timed.answer.is_solved())
+    matches!(referred, Some(Ok(it)) if it.timed.answer.is_solved())
+}
+
+/// A record has one answer of each solver. If they contradict each other on any query, it has those.
+fn show_contradiction(target: &mut TargetRun, reference: &mut Timed, answers: &[Answer]) {
+    let has_ended = |it: &Timed| it.answer.is_solved() || it.answer.gives_up();
+    let mut pairs = target.answers.iter().zip(answers);
+
+    if let Some((ours, theirs)) = pairs.find(|(a, b)| a.is_solved() && b.is_solved() && a != b)
+        && has_ended(&target.timed)
+        && has_ended(reference)
+    {
+        target.timed.answer = ours.clone();
+        reference.answer = theirs.clone();
+    }
 }
 
 /// The most that its breakpoints may have taken of a run's time.

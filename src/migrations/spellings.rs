@@ -6,7 +6,9 @@
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::defects::oracle::judge::Symptom;
+use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::verification::Verification;
+use crate::defects::oracle::worth::{CheckedModel, ModelVerdict};
 use crate::defects::store::{Found, Origin, Pairing, Signature};
 
 macro_rules! serialize_as_derived {
@@ -18,7 +20,7 @@ macro_rules! serialize_as_derived {
         }
     )*};
 }
-serialize_as_derived!(Found, Signature, Verification);
+serialize_as_derived!(Found, Signature, Testimony, Verification);
 
 /// Before format 6 a candidate had only the flag `is_known`, and its name told the rest.
 impl<'de> Deserialize<'de> for Found {
@@ -75,11 +77,35 @@ impl<'de> Deserialize<'de> for Signature {
     }
 }
 
-/// Before format 8 an unverified answer was one with which `nobody` agreed.
+/// Before format 9 a solver had one model at most, that of a script's only query.
+impl<'de> Deserialize<'de> for Testimony {
+    fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Self, D::Error> {
+        #[derive(Deserialize)]
+        struct WithOneModel {
+            #[serde(flatten, with = "Testimony")]
+            testimony: Testimony,
+            #[serde(default)]
+            model: String,
+            verdict: Option<ModelVerdict>,
+        }
+
+        let WithOneModel { mut testimony, model, verdict } = WithOneModel::deserialize(input)?;
+        if let Some(verdict) = verdict.filter(|it| *it != ModelVerdict::None) {
+            testimony.models = vec![CheckedModel { query: 0, text: model, verdict }];
+        }
+        Ok(testimony)
+    }
+}
+
+/// Before format 8 an unverified answer was one with which `nobody` agreed. Before format 9 smaller
+/// sizes counted as another solver.
 impl<'de> Deserialize<'de> for Verification {
     fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Self, D::Error> {
         Ok(match Self::deserialize(input)? {
             Verification::Agreed { by } if by == "nobody" => Verification::Unverified,
+            Verification::Agreed { by } if by.ends_with(" at smaller sizes") => {
+                Verification::AtSmallerSizes
+            }
             verification => verification,
         })
     }
@@ -117,7 +143,22 @@ mod tests {
         let read = |by| from_value::<Verification>(json!({ "agreed": { "by": by } })).unwrap();
 
         assert_eq!(read("nobody"), Verification::Unverified);
+        assert_eq!(read("z3@5.4.1 at smaller sizes"), Verification::AtSmallerSizes);
         assert_eq!(read("cvc5"), Verification::Agreed { by: "cvc5".into() });
         assert_eq!(to_value(Verification::Unverified).unwrap(), "unverified");
+    }
+
+    #[test]
+    fn the_one_model_of_a_testimony_is_that_of_its_first_query() {
+        let stored = json!({
+            "solver": "z3", "version": "1", "command": "z3", "answers": ["sat"], "own_check": null,
+            "timed": { "answer": { "result": "sat" }, "cpu_seconds": 0.1, "wall_seconds": 0.1, "peak_memory_bytes": 1 },
+            "model": "((define-fun x () Int 0))", "verdict": { "refuted": ["(> x 0) is false"] },
+            "check_seconds": 0.0,
+        });
+
+        let testimony: Testimony = from_value(stored.clone()).unwrap();
+        assert!(testimony.has_wrong_model(0) && testimony.model(0) == stored["model"]);
+        assert_eq!(from_value::<Testimony>(to_value(&testimony).unwrap()).unwrap(), testimony);
     }
 }

@@ -249,7 +249,7 @@ fn chosen_arms_are_alone_in_plots_tables_and_the_document() {
     has(&choose("other").unwrap_err().to_string(), &["choose from: stringfuzz, default"]);
 
     fs::write(&document, "mine").unwrap();
-    assert!(matches!(choose("paper"), Err(ReportError::Foreign { .. })));
+    std::assert_matches!(choose("paper"), Err(ReportError::Foreign { .. }));
     assert_eq!(fs::read_to_string(&document).unwrap(), "mine");
 }
 
@@ -447,7 +447,7 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
         "<table",
     ];
     assert!(
-        order.windows(2).all(|pair| place(pair[0]) < place(pair[1])),
+        order.array_windows().all(|[one, next]| place(*one) < place(*next)),
         "the reduced instance comes first"
     );
     assert!(
@@ -640,7 +640,7 @@ fn damage_is_named_and_other_folders_are_refused() {
     let root = folder.path().join("run");
     let refused =
         |path: &Path| report_on_arms(&[path], &[], &folder.path().join("out")).unwrap_err();
-    assert!(matches!(refused(folder.path()), ReportError::NotResults { .. }));
+    std::assert_matches!(refused(folder.path()), ReportError::NotResults { .. });
     make_run(&root, "default", 1);
     let rows = fs::read_to_string(root.join(names::GENERATIONS)).unwrap();
     fs::write(root.join(names::GENERATIONS), rows.replacen("\n0,", "\nzero,", 1)).unwrap();

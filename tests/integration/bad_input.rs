@@ -226,7 +226,7 @@ fn program(folder: &Path, arguments: &[&str]) -> Output {
     let read = |name: &str| fs::read(folder.join(name)).expect("output");
     let output = Output { status, stdout: read("stdout"), stderr: read("stderr") };
     let said = stderr(&output);
-    assert!(matches!(status.code(), Some(0 | 2 | 3)), "{arguments:?}: {status}\n{said}");
+    std::assert_matches!(status.code(), Some(0 | 2 | 3), "{arguments:?}: {status}\n{said}");
     assert!(!said.contains("panicked") && said.len() < 100_000, "{arguments:?}: {said}");
     output
 }

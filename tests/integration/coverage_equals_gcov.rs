@@ -139,7 +139,7 @@ fn the_cached_map_of_branches_is_kept_true() {
     // After a rebuild, the notes are no longer those of the map.
     program.run(&compiler().compiler, &["-g0", "-O0", "--coverage", "-c", "other.cpp"]);
     std::fs::remove_file(&file).expect("it is there");
-    assert!(matches!(load(), Err(CoverageError::Foreign { .. })));
+    std::assert_matches!(load(), Err(CoverageError::Foreign { .. }));
 }
 
 #[test]
@@ -352,9 +352,9 @@ fn own_sources_only_by_default_and_the_cache_is_kept_true() {
     // The old program does not fit the new notes.
     let channel = CounterChannel::new(&newer).expect("shared memory");
     spawn(&mut Command::new(program.path().join("shared")), &channel).wait();
-    assert!(matches!(channel.collect(&newer), Err(CoverageError::Foreign { .. })));
+    std::assert_matches!(channel.collect(&newer), Err(CoverageError::Foreign { .. }));
     let data = program.stock_run(None);
-    assert!(matches!(read_data_folder(data.path(), &newer), Err(CoverageError::Foreign { .. })));
+    std::assert_matches!(read_data_folder(data.path(), &newer), Err(CoverageError::Foreign { .. }));
 }
 
 #[test]
@@ -363,7 +363,7 @@ fn programs_that_share_nothing_are_told_apart() {
     let map = whole_map(program.path());
     let channel = CounterChannel::new(&map).expect("shared memory");
     spawn(&mut Command::new("true"), &channel).wait();
-    assert!(matches!(channel.collect(&map), Err(CoverageError::NotShared(_))));
+    std::assert_matches!(channel.collect(&map), Err(CoverageError::NotShared(_)));
     // A descriptor that is something else is left alone, and without the variable the program
     // simply runs.
     let file = tempfile::NamedTempFile::new().expect("a file");

@@ -127,8 +127,9 @@ fn an_unsupported_operator_never_counts_as_slow() {
     let evaluator = evaluator(None, Fusion::Fused);
     let observation =
         observe(&evaluator, &format!("{SLOW}\n(assert (= (str.replace_all s t \"a\") t))"));
-    assert!(
-        matches!(observation.target.answer, Answer::Unsupported(_)),
+    std::assert_matches!(
+        observation.target.answer,
+        Answer::Unsupported(_),
         "{}",
         observation.target.answer
     );

@@ -65,8 +65,9 @@ fn every_solver_of_a_logic_reads_all_of_its_formulas() {
                 solver.solve(&text, &Limits::cpu(60.0), &interrupt).expect("the solver runs");
             let said = run.stdout_text() + &run.stderr_text();
             assert!(!said.contains("error"), "{} on {}: {said}", solver.label(), preset.name);
-            assert!(
-                matches!(run.exit, Exit::Code(_)),
+            std::assert_matches!(
+                run.exit,
+                Exit::Code(_),
                 "{} on {}: {:?}",
                 solver.label(),
                 preset.name,

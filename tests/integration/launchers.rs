@@ -83,7 +83,7 @@ fn what_is_wrong_is_said_behind_the_answers_before_it_and_ends_the_run() {
     for name in LAUNCHED {
         let (answer, run) =
             run(&solver(name), script, RunOptions { incremental: true, ..RunOptions::default() });
-        assert!(matches!(answer, Answer::Rejected(_)), "{name}: {answer}");
+        std::assert_matches!(answer, Answer::Rejected(_), "{name}: {answer}");
         let printed = run.stdout_text();
         let (answered, error) = printed.split_once('\n').expect("two lines");
         assert!(
@@ -120,7 +120,7 @@ fn options_are_taken_as_the_commands_take_them() {
         for options in ["--no-such-option", "--seed", "--seed=many"] {
             let (answer, _) =
                 self::run(&with_options(name, options), script, RunOptions::default());
-            assert!(matches!(answer, Answer::Rejected(_)), "{name} {options}: {answer}");
+            std::assert_matches!(answer, Answer::Rejected(_), "{name} {options}: {answer}");
         }
     }
 }

@@ -201,14 +201,14 @@ fn a_kill_that_is_not_ours_is_neither_memory_nor_time() {
 fn a_missing_program_is_a_clear_error() {
     let error = run(Command::new("/nonexistent/solver"), &patient(), &Interrupt::new())
         .expect_err("missing");
-    assert!(matches!(error, ProcessError::Start { .. }));
+    std::assert_matches!(error, ProcessError::Start { .. });
     assert!(error.to_string().contains("/nonexistent/solver"), "{error}");
     let error =
         run(Command::new("/bin/sh").in_folder("/nonexistent"), &patient(), &Interrupt::new());
-    assert!(matches!(error, Err(ProcessError::Start { .. })));
+    std::assert_matches!(error, Err(ProcessError::Start { .. }));
     let error = run(Command::new("/bin/sh").arg("a\0b"), &patient(), &Interrupt::new());
-    assert!(matches!(error, Err(ProcessError::Invalid { .. })));
-    assert!(matches!(find_program("no-such-solver"), Err(ProcessError::NotFound(_))));
+    std::assert_matches!(error, Err(ProcessError::Invalid { .. }));
+    std::assert_matches!(find_program("no-such-solver"), Err(ProcessError::NotFound(_)));
 }
 
 #[test]

@@ -41,7 +41,7 @@ fn a_script_that_is_rejected_never_counts_as_answered() {
     let script = "(set-logic QF_S)\n(assert (= undeclared \"a\"))\n(check-sat)\n";
     for name in ["z3str3", "z3seq", "cvc4"] {
         let answer = answer(&solver(name), script);
-        assert!(matches!(answer, Answer::Rejected(_)), "{name}: {answer}");
+        std::assert_matches!(answer, Answer::Rejected(_), "{name}: {answer}");
     }
 }
 
@@ -51,9 +51,9 @@ fn a_wrong_option_is_a_rejection_and_setup_refuses_it() {
     let mut wrong = plain.clone();
     wrong.spec = "z3str3 nosuchmodule.x=1".parse().expect("spec");
     let answer = answer(&wrong, SAT);
-    assert!(matches!(answer, Answer::Rejected(_)), "{answer}");
+    std::assert_matches!(answer, Answer::Rejected(_), "{answer}");
     let refused = self_test(&wrong, &Interrupt::new());
-    assert!(matches!(refused, Err(ProvisionError::Unhealthy { .. })), "{refused:?}");
+    std::assert_matches!(refused, Err(ProvisionError::Unhealthy { .. }), "{refused:?}");
 }
 
 #[test]
@@ -61,9 +61,9 @@ fn an_unsupported_operator_is_told_from_any_other_unknown() {
     let script = "(declare-fun x () String)\n(declare-fun y () String)\n\
                   (assert (= (str.replace_all x \"a\" y) \"bcd\"))\n(check-sat)\n";
     let target = solver("z3str3");
-    assert!(matches!(answer(&target, script), Answer::Unsupported(_)));
+    std::assert_matches!(answer(&target, script), Answer::Unsupported(_));
     assert!(target.profile.rejects.values().flatten().any(|it| it == "str.replace_all"));
-    assert!(matches!(answer(&solver("z3seq"), script), Answer::Unknown(_)));
+    std::assert_matches!(answer(&solver("z3seq"), script), Answer::Unknown(_));
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn a_hard_script_times_out_by_cpu_time_and_a_soft_limit_ends_it_sooner() {
     let options = RunOptions { soft_limit: Some(100_000), seed: Some(3), ..RunOptions::default() };
     let limits = Limits::cpu(CPU_SECONDS);
     let (answer, run) = target.solve_with(HARD, &limits, &Interrupt::new(), options).expect("run");
-    assert!(matches!(answer, Answer::Unknown(_)), "{answer}");
+    std::assert_matches!(answer, Answer::Unknown(_), "{answer}");
     assert_eq!(run.stopped, None);
 }
 

@@ -1,7 +1,8 @@
 //! Takes the user's words out of a script, so that others may see it.
 //!
 //! It works on tokens, and so also serves scripts that do not sort-check, models and templates.
-//! A symbol is replaced unless it is known to be a solver's own.
+//! A symbol is replaced unless it is known to be a solver's own. Numbers and short literals are
+//! [`Values`]: a defect may need them, so its caller chooses which ones stay.
 //!
 //! ```text
 //! before  (set-info :source |Acme|) (declare-const owner String) (assert (= owner "Jane-4711"))
@@ -9,8 +10,11 @@
 //! ```
 
 mod literals;
+mod needed;
+mod numbers;
 mod roles;
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use rustc_hash::FxHashMap;
@@ -20,27 +24,94 @@ use crate::smtlib::lexer::{Lexer, TokenKind};
 use crate::smtlib::parser::{ParseOptions, parse_keeping};
 use crate::smtlib::script::Script;
 use literals::Literals;
+pub use needed::find_needed_values;
+use numbers::Numbers;
 pub(crate) use roles::{Role, assign_roles};
 
-/// The replacements so far. Equal words get equal replacements in all texts of one renaming.
+/// Numbers and short literals, as a script spells them.
+pub type Values = BTreeSet<String>;
+
+/// The most values that a note names.
+const MOST_NAMED: usize = 12;
+
+/// The replacements so far. Equal words get equal replacements in all texts of one renaming. The
+/// default replaces all values.
 #[derive(Debug, Default)]
 pub struct Renaming {
     names: FxHashMap<String, String>,
     /// How many short names are given away or passed over.
     next_name: usize,
     literals: Literals,
+    numbers: Numbers,
+    staying: Staying,
+    /// All that were met.
+    values: Values,
     has_met_words: bool,
 }
 
+/// The values that are not replaced.
+#[derive(Debug)]
+enum Staying {
+    These(Values),
+    /// All but literals with digits, which may be addresses or dates.
+    Harmless,
+}
+
+impl Default for Staying {
+    fn default() -> Self {
+        Staying::These(Values::new())
+    }
+}
+
+impl Staying {
+    fn contains(&self, value: &str) -> bool {
+        match self {
+            Staying::These(values) => values.contains(value),
+            Staying::Harmless => {
+                !value.starts_with('"') || !value.contains(|it: char| it.is_ascii_digit())
+            }
+        }
+    }
+}
+
 impl Renaming {
-    /// Whether any text had something that may be a user's word. Names such as `x1` are none.
-    pub fn has_met_words(&self) -> bool {
-        self.has_met_words || self.has_changed_literals()
+    pub fn keeping(values: &Values) -> Self {
+        Renaming { staying: Staying::These(values.clone()), ..Renaming::default() }
     }
 
-    /// Whether the answers may have changed. Other names keep the meaning.
-    pub fn has_changed_literals(&self) -> bool {
-        !self.literals.replaced.is_empty()
+    /// For a script on which no solver runs. Other numbers would change most answers.
+    pub fn keeping_numbers() -> Self {
+        Renaming { staying: Staying::Harmless, ..Renaming::default() }
+    }
+
+    /// Whether any text had something that may be a user's word or value. Names such as `x1` are
+    /// none.
+    pub fn has_met_words(&self) -> bool {
+        self.has_met_words || !self.values.is_empty() || self.may_change_answers()
+    }
+
+    /// Whether literals or numbers were replaced. Other names keep the meaning.
+    pub fn may_change_answers(&self) -> bool {
+        !self.literals.replaced.is_empty() || !self.numbers.replaced.is_empty()
+    }
+
+    pub fn values(&self) -> &Values {
+        &self.values
+    }
+
+    /// The values that were met and have stayed, for a sentence; `None` if there are none.
+    pub fn name_kept_values(&self) -> Option<String> {
+        let mut kept = Vec::from_iter(self.list_kept_values());
+        kept.sort_by_key(|it| std::cmp::Reverse(it.len()));
+
+        let further = kept.len().saturating_sub(MOST_NAMED);
+        let named = kept[..kept.len() - further].join(", ");
+        let rest = if further > 0 { format!(" and {further} more") } else { String::new() };
+        (!kept.is_empty()).then(|| named + &rest)
+    }
+
+    fn list_kept_values(&self) -> impl Iterator<Item = &str> {
+        self.values.iter().map(String::as_str).filter(|it| self.staying.contains(it))
     }
 
     /// `None` if the script cannot be printed and read again.
@@ -69,8 +140,15 @@ impl Renaming {
             words.push(&text[token.start as usize..end]);
         }
 
+        let roles = assign_roles(&words);
+        let numbers = words.iter().zip(&roles).filter(|(_, role)| **role == Role::Number);
+        // Numbers that are replaced in ascending order keep it.
+        for (_, number) in BTreeSet::from_iter(numbers.map(|(word, _)| (word.len(), word))) {
+            self.replace_number(number);
+        }
+
         let mut renamed = String::with_capacity(text.len());
-        for ((word, gap), role) in words.iter().zip(gaps).zip(assign_roles(&words)) {
+        for ((word, gap), role) in words.iter().zip(gaps).zip(roles) {
             if let Some(word) = self.replace(word, role) {
                 renamed.extend([gap, &word]);
             }
@@ -78,7 +156,8 @@ impl Renaming {
         Some(format!("{}\n", renamed.trim_start()))
     }
 
-    /// A line for each replacement: the new word, a tab, and the user's word.
+    /// A line for each replacement: the new word, a tab, and the user's word. A value that has
+    /// stayed stands for itself.
     pub fn table(&self) -> String {
         let mut names: Vec<_> = self.names.iter().collect();
         names.sort_by_key(|(_, new)| (new.len(), *new));
@@ -90,13 +169,20 @@ impl Renaming {
         for (old, new) in &self.literals.replaced {
             let _ = writeln!(table, "\"{new}\"\t\"{}\"", as_typed(old));
         }
+        for (old, new) in &self.numbers.replaced {
+            let _ = writeln!(table, "{new}\t{old}");
+        }
+        for value in self.list_kept_values() {
+            let _ = writeln!(table, "{value}\t{value}");
+        }
         table
     }
 
     /// Whether a text, such as a solver's message, has a word that was replaced.
     pub fn finds_word_in(&self, text: &str) -> bool {
         let names = self.names.keys().filter(|it| !is_neutral(it));
-        names.chain(self.literals.replaced.keys()).any(|word| text.contains(word))
+        let values = self.literals.replaced.keys().chain(self.numbers.replaced.keys());
+        names.chain(values).any(|word| text.contains(word))
     }
 
     /// `None` if the word is dropped.
@@ -108,6 +194,7 @@ impl Renaming {
             Role::Literal => {
                 Some(format!("\"{}\"", self.replace_in_literal(&word[1..word.len() - 1])))
             }
+            Role::Number => Some(self.replace_number(word)),
             Role::Dropped => {
                 self.has_met_words = true;
                 None
@@ -116,7 +203,20 @@ impl Renaming {
     }
 
     pub(crate) fn replace_in_literal(&mut self, source: &str) -> String {
-        self.literals.replace(source)
+        let is_replaced =
+            literals::is_short_value(source) && self.take_value(&format!("\"{source}\""));
+        self.literals.replace(source, is_replaced)
+    }
+
+    fn replace_number(&mut self, word: &str) -> String {
+        let is_replaced = numbers::is_telling(word) && self.take_value(word);
+        if is_replaced { self.numbers.replace(word) } else { word.to_owned() }
+    }
+
+    /// Notes a value, and says whether it is to be replaced.
+    fn take_value(&mut self, value: &str) -> bool {
+        self.values.insert(value.to_owned());
+        !self.staying.contains(value)
     }
 
     pub(crate) fn replace_name(&mut self, name: &str) -> String {

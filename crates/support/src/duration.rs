@@ -34,7 +34,7 @@ pub fn parse_duration(text: &str) -> Result<Duration, DurationError> {
         let letters = after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len());
         let (unit, after) = after.split_at(letters);
         let unit = unit.to_ascii_lowercase();
-        let unit = match unit.strip_suffix('s').unwrap_or(&unit) {
+        let unit = match unit.trim_suffix('s') {
             "day" => "d",
             "hr" | "hour" => "h",
             "min" | "minute" => "m",

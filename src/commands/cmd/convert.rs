@@ -56,7 +56,7 @@ pub(crate) fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
     load_theories(&args.theory)?;
     check_names(args)?;
 
-    let mut renaming = Renaming::default();
+    let mut renaming = Renaming::keeping_numbers();
     for_each_script(&args.file, args.out.as_deref(), |file, out| {
         convert(args, file, &mut renaming, out, output)
     })?;
@@ -66,7 +66,10 @@ pub(crate) fn run(args: &Args, output: &mut dyn Write) -> anyhow::Result<()> {
         check_names(args)?;
         write_one(names, &renaming.table())?;
     }
-    if renaming.has_changed_literals() {
+    if let Some(values) = renaming.name_kept_values() {
+        note::warn_once(&format!("these values stay, because answers depend on them: {values}"));
+    }
+    if renaming.may_change_answers() {
         note::once("string literals were replaced, so check that the answers are still the same");
     }
     close_scripts(args.out.as_deref());
@@ -112,7 +115,7 @@ fn convert(
     let dialect = args.dialect.unwrap_or(Dialect::SmtLib26);
     let script =
         with_old_regexes(&script, false).filter(|_| dialect != Dialect::SmtLib26).unwrap_or(script);
-    let printed = script.to_text(dialect).with_context(|| name)?;
+    let printed = script.to_file_text(dialect).with_context(|| name)?;
     match out {
         Some(out) => Ok(write_one(out, &printed)?),
         None => output.write_all(printed.as_bytes()).context("cannot write the script"),

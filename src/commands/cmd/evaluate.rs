@@ -13,7 +13,7 @@ const EXAMPLES: &str = "\
 Examples:
   mulstringfuzz evaluate a.smt2 b.smt2
   # without an instrumented build, as JSON
-  mulstringfuzz evaluate benchmarks --target z3@5.4.1 --reference cvc5@1.4.2 --no-coverage --json";
+  mulstringfuzz evaluate benchmarks --target z3@5.4.1 --reference cvc5@1.5.0 --no-coverage --json";
 
 /// Print the objectives of scripts: runtime difference, coverage reward against an empty archive,
 /// complexity.

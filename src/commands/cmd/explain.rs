@@ -13,7 +13,7 @@ use msf_support::offer::Offer;
 const EXAMPLES: &str = "\
 Examples:
   mulstringfuzz explain slow.smt2 --against fast.smt2 --out explained
-  mulstringfuzz explain slow.smt2 --target z3@5.4.1 --reference cvc5@1.4.2 --budget 5m";
+  mulstringfuzz explain slow.smt2 --target z3@5.4.1 --reference cvc5@1.5.0 --budget 5m";
 
 /// Explain why a script is slow: the functions and lines of the target where the time goes, and how
 /// it grows with the lengths of strings, with integers, and with more assertions or arguments.

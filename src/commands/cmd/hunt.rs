@@ -27,7 +27,7 @@ use msf_support::stderr::say;
 const EXAMPLES: &str = "\
 Examples:
   # recombined subformulas of the seeds, satisfiable by construction (STORM)
-  mulstringfuzz hunt --seeds benchmarks --solver z3@5.4.1 --solver cvc5@1.4.2 --out hunts/storm
+  mulstringfuzz hunt --seeds benchmarks --solver z3@5.4.1 --solver cvc5@1.5.0 --out hunts/storm
   # type-aware mutants (TypeFuzz), until 10 minutes of CPU are used
   mulstringfuzz hunt --strategy typefuzz --seeds benchmarks --solver z3 --solver cvc5 --budget 10m \
                         --out hunts/mutants

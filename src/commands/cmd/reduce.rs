@@ -16,7 +16,7 @@ use msf_support::stderr::say;
 const EXAMPLES: &str = "\
 Examples:
   # slow for one solver, quick for another
-  mulstringfuzz reduce slow.smt2 --keep slow --target z3@5.4.1 --reference cvc5@1.4.2 --limit 5s \
+  mulstringfuzz reduce slow.smt2 --keep slow --target z3@5.4.1 --reference cvc5@1.5.0 --limit 5s \
                         --out small.smt2
   # your own test: it must exit with the same code as for the input
   mulstringfuzz reduce big.smt2 --keep 'script:./check.sh' --out small.smt2";

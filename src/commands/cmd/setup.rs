@@ -18,7 +18,7 @@ use msf_support::number::positive;
 
 /// What `setup` gets when no solver is named: the paper's pair, and a newer solver to verify their
 /// answers.
-const DEFAULT_SOLVERS: &[&str] = &["z3str3", "cvc4", "z3@5.4.1"];
+const DEFAULT_SOLVERS: &[&str] = &["z3str3", "cvc4", "z3@5.5.0"];
 /// The default instrumented target, which takes minutes to build.
 const DEFAULT_INSTRUMENTED: &str = "z3str3-gcov";
 
@@ -27,14 +27,14 @@ const EXAMPLES: &str = "\
 Examples:
   mulstringfuzz setup                      # the paper's solvers and the instrumented Z3
   mulstringfuzz setup z3 cvc5 bitwuzla     # the newest of each
-  mulstringfuzz setup z3-gcov@5.4.1        # an instrumented build, for coverage";
+  mulstringfuzz setup z3-gcov@5.5.0        # an instrumented build, for coverage";
 
 /// Download and build solvers.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct SetupArgs {
     /// Solvers, as NAME or NAME@VERSION; z3, cvc5 and bitwuzla alone mean their newest release. The
-    /// default set is z3str3, cvc4, z3@5.4.1 and z3str3-gcov
+    /// default set is z3str3, cvc4, z3@5.5.0 and z3str3-gcov
     #[arg(value_name = "SOLVER")]
     pub solvers: Vec<SolverSpec>,
     /// Leave out the instrumented solver of the default set; its build takes minutes, and only
@@ -138,9 +138,9 @@ mod tests {
 
     #[test]
     fn without_names_the_papers_pair_and_a_verifier_are_wanted() {
-        assert_eq!(wanted(&args(&[])), ["z3str3", "cvc4", "z3@5.4.1", "z3str3-gcov"]);
+        assert_eq!(wanted(&args(&[])), ["z3str3", "cvc4", "z3@5.5.0", "z3str3-gcov"]);
         let plain = SetupArgs { no_instrumented: true, ..args(&[]) };
-        assert_eq!(wanted(&plain), ["z3str3", "cvc4", "z3@5.4.1"]);
+        assert_eq!(wanted(&plain), ["z3str3", "cvc4", "z3@5.5.0"]);
         assert_eq!(wanted(&args(&["cvc4@1.8"])), ["cvc4@1.8"]);
     }
 

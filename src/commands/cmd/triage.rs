@@ -30,7 +30,7 @@ Examples:
   # all that a run has found
   mulstringfuzz triage runs/z3 --out triaged
   # scripts of others, and whether an older version is slow as well
-  mulstringfuzz triage benchmarks --also z3@4.13.4 --target z3@5.4.1 --reference cvc5@1.4.2 \
+  mulstringfuzz triage benchmarks --also z3@4.13.4 --target z3@5.4.1 --reference cvc5@1.5.0 \
                         --limit 2s --out triaged";
 
 /// The limit of the offered `matrix`, which shows whether the target answers at all.

@@ -114,6 +114,7 @@ pub(crate) struct Ended {
 pub(crate) fn sum_up(compared: &Compared, has_new_regression: bool) -> Gate {
     let outcomes = || compared.queries.iter().map(|row| &row.outcome);
     let refused = outcomes().filter(|it| it.is_run_by_neither()).count();
+    let unchecked = outcomes().filter(|it| it.lacks_model_check).count();
     let unreadable = compared.left_out.iter().filter(|it| !it.reason.contains(NO_QUERY)).count();
     let unsettled = if compared.has_all_verdicts {
         "left unsettled (see the details in compare.md)"
@@ -126,6 +127,7 @@ pub(crate) fn sum_up(compared: &Compared, has_new_regression: bool) -> Gate {
 
     let gaps = [
         describe_gap(compared.count(Verdict::Unsettled), unsettled),
+        describe_gap(unchecked, "with a model of the target that could not be checked"),
         describe_gap(unreadable, "could not be read"),
         describe_gap(refused, "refused by both solvers, or crashed them"),
     ];

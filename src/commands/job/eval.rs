@@ -1,5 +1,6 @@
 //! What a script's assertions are under a model, without a solver.
 
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
@@ -7,7 +8,8 @@ use serde::Serialize;
 
 use crate::commands::job::input::{load_theories, read, read_without_solver};
 use crate::defects::oracle::model_search;
-use crate::defects::oracle::queries::{alone, in_force};
+use crate::defects::oracle::queries::{Formula, list_formulas};
+use crate::defects::oracle::responses::{Response, is_model, split_output};
 use msf_smt::operator::declarations::assertion_indices;
 use msf_smt::semantics::evaluate::{Evaluator, Open, Outcome};
 use msf_smt::semantics::evidence::{Evidence, evidence};
@@ -15,6 +17,7 @@ use msf_smt::semantics::model;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::lexer::{Lexer, TokenKind, line_and_column};
 use msf_smt::smtlib::outline::{WrittenCommand, find_commands};
+use msf_smt::smtlib::parser::ParseError;
 use msf_smt::smtlib::printer::print_term;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::term::{TermId, Terms};
@@ -25,6 +28,8 @@ use msf_support::text::shortened;
 
 /// Characters of a term or a value that are shown.
 const LONGEST_SHOWN: usize = 120;
+/// The query of a model that stands for no single one.
+const ALL_ASSERTIONS: usize = usize::MAX;
 
 // No doc comment: it would replace the description of the subcommand.
 #[derive(Clone, Debug, clap::Args)]
@@ -36,7 +41,7 @@ pub(crate) struct EvalRequest {
     #[arg(long, value_name = "FILE", required_unless_present = "search")]
     pub model: Option<PathBuf>,
     /// Search small values for a model. Prints sat and the model, or unknown. The result is always
-    /// unknown for scripts with functions, floating-point numbers, datatypes or several queries
+    /// unknown for scripts with functions, floating-point or datatype variables, or several queries
     #[arg(long, conflicts_with_all = ["model", "json", "dialect"])]
     pub search: bool,
     /// How the model's string literals are read: smtlib-2.5 or smtlib-2.6 [default: detected from
@@ -104,50 +109,33 @@ pub(crate) fn run(
         model.display()
     );
     let dialect = args.dialect.unwrap_or_else(|| model::literal_dialect(&printed, &text));
+    let is_incremental = script.is_incremental();
+    let places = find_places(&args.file, &text, &script);
     let mut all = Vec::new();
-    for (query, printed) in models(&script, &printed) {
-        let single = query.map(|query| alone(&script, query));
-        let interpretation = model::read(
-            &printed,
-            &model.display().to_string(),
-            single.as_ref().unwrap_or(&script),
-            dialect,
-        )?;
-        let holding =
-            query.and_then(|query| script.queries().nth(query)).map(|end| in_force(&script, end));
-        let holds = |position: &usize| {
-            holding.as_ref().is_none_or(|all| all.binary_search(position).is_ok())
-        };
-        let commands = script
-            .commands
-            .iter()
-            .zip(0..)
-            .filter(|(_, position)| holds(position))
-            .map(|(it, _)| it.clone())
-            .collect();
-        let part = Script { commands, terms: script.terms.clone() };
-        let mut evaluator = Evaluator::new(&part, &interpretation);
-        let places = assertion_indices(&script)
-            .into_iter()
-            .zip(places_of_assertions(&args.file, &text))
-            .filter(|(position, _)| holds(position));
-        for (assertion, (_, (line, column))) in part.assertions().zip(places) {
+    for (Formula { query, script: formula, positions }, part) in pair_models(&script, &printed) {
+        let read = model::read(&part.text, &model.display().to_string(), &formula, dialect);
+        let interpretation =
+            read.map_err(|it| ParseError { line: it.line + part.lines_before, ..it })?;
+        let mut evaluator = Evaluator::new(&formula, &interpretation);
+
+        for (assertion, position) in formula.assertions().zip(positions) {
             let outcome = evaluator.value(assertion);
             let atoms = if args.json || shows_evidence {
                 evidence(&mut evaluator, assertion, MOST_ATOMS)
             } else {
                 Vec::new()
             };
-            let evidence = atoms.into_iter().map(|atom| shown_atom(&script.terms, atom)).collect();
+
+            let (line, column) = places.get(&position).copied().unwrap_or_default();
             let (value, reason) = verdict(&outcome);
             all.push(Evaluated {
-                query: query.map(|it| it + 1),
+                query: (query != ALL_ASSERTIONS && is_incremental).then(|| query + 1),
                 line,
                 column,
-                term: shown(&script.terms, assertion),
+                term: shown(&formula.terms, assertion),
                 value,
                 reason,
-                evidence,
+                evidence: atoms.into_iter().map(|atom| shown_atom(&formula.terms, atom)).collect(),
             });
         }
     }
@@ -231,47 +219,75 @@ fn shown(terms: &Terms, term: TermId) -> String {
     )
 }
 
-/// Line and column of each `(assert …)` in the script's file, in order.
-fn places_of_assertions(script: &Path, text: &str) -> Vec<(usize, usize)> {
-    let places = find_commands(text).into_iter().filter(|it| it.is("assert"));
+/// Line and column in the script's file of each assertion and query, by the position of its command.
+fn find_places(file: &Path, text: &str, script: &Script) -> HashMap<usize, (usize, usize)> {
+    let is_query = |name: &str| name.starts_with("check-sat") || name == "query";
+    let written = find_commands(text)
+        .into_iter()
+        .filter(|it| it.is("assert") || it.name.is_some_and(is_query));
+    let positions = (0..script.commands.len()).filter(|&it| {
+        matches!(script.commands[it], Command::Assert(_)) || script.commands[it].is_query()
+    });
 
     // Each place is counted from the one before, or the time would be quadratic.
     let mut before = 0;
-    let (_, mut place) = find_origin(script);
+    let (_, mut place) = find_origin(file);
     let advance = |WrittenCommand { bytes, .. }| {
         place = place.advance(line_and_column(&text[before..], bytes.start - before));
         before = bytes.start;
         (place.line, place.column)
     };
-    places.map(advance).collect()
+    positions.zip(written.map(advance)).collect()
 }
 
-/// The models in a solver's output, each with its query if the script is incremental. Their lines
-/// keep their numbers.
-fn models(script: &Script, printed: &str) -> Vec<(Option<usize>, String)> {
+/// A part of a solver's output.
+struct Part {
+    lines_before: usize,
+    text: String,
+}
+
+/// Each model in a solver's output with the formula of its query. If the output has no answer for
+/// each query, it is one model of all assertions.
+fn pair_models<'a>(
+    script: &'a Script,
+    printed: &str,
+) -> Box<dyn Iterator<Item = (Formula, Part)> + 'a> {
     let echoes = script.commands.iter().filter_map(|command| match command {
         Command::Other(text) if command.is_other("echo") => text.as_str().split('"').nth(1),
         _ => None,
     });
-    let echoes: Vec<&str> = echoes.filter(|it| Answer::said(it).is_none()).collect();
-    let lines: Vec<&str> = printed
-        .lines()
-        .map(|line| if echoes.contains(&line.trim().trim_matches('"')) { "" } else { line })
-        .collect();
-    let starts: Vec<usize> = (0..lines.len())
-        .filter(|&line| Answer::said(lines[line]).is_some())
-        .chain([lines.len()])
-        .collect();
-    let model = |(query, span): (usize, &[usize])| {
-        let text = "\n".repeat(span[0] + 1) + &lines[span[0] + 1..span[1]].join("\n");
-        (lines[span[0]].trim() == "sat" && holds_something(&text)).then_some((Some(query), text))
-    };
-    let each: Vec<_> = starts.windows(2).enumerate().filter_map(model).collect();
-    let is_paired =
-        script.is_incremental() && starts.len() == script.queries().count() + 1 && !each.is_empty();
-    if is_paired {
-        each
-    } else {
-        vec![(None, if echoes.is_empty() { printed.to_owned() } else { lines.join("\n") })]
+    let echoes: HashSet<&str> = echoes.filter(|it| Answer::said(it).is_none()).collect();
+    let blank = |line| if echoes.contains(str::trim(line).trim_matches('"')) { "\n" } else { line };
+    let printed: String = printed.split_inclusive('\n').map(blank).collect();
+
+    let (before, responses) = split_output(&printed);
+    let mut line = before.matches('\n').count();
+    let mut models = BTreeMap::new();
+    for (query, response) in responses.iter().enumerate() {
+        line += 1;
+        let text = without_remarks(response);
+        if response.answer == Answer::Sat && holds_something(&text) {
+            models.insert(query, Part { lines_before: line, text });
+        }
+        line += response.text.matches('\n').count();
     }
+
+    if responses.len() != script.queries().count() || models.is_empty() {
+        let positions = assertion_indices(script);
+        let all = Formula { query: ALL_ASSERTIONS, script: script.clone(), positions };
+        return Box::new(std::iter::once((all, Part { lines_before: 0, text: printed })));
+    }
+
+    let queries: HashSet<usize> = models.keys().copied().collect();
+    let formulas = list_formulas(script, move |it| queries.contains(&it));
+    Box::new(formulas.zip(models.into_values()))
+}
+
+/// The text after an answer, with blank lines in place of optima and statistics.
+fn without_remarks(response: &Response<'_>) -> String {
+    let remarks =
+        response.list_expressions().filter(|it| !is_model(it) && !it.starts_with("(error"));
+    remarks.fold(response.text.to_owned(), |text, it| {
+        text.replacen(it, &"\n".repeat(it.matches('\n').count()), 1)
+    })
 }

@@ -12,7 +12,9 @@ use super::place::check_folder_of_page;
 use super::users_script::Reader;
 use crate::defects::explain::explainer::{Explainer, Observed};
 use crate::defects::explain::variants::{self, Variant};
-use crate::defects::explain::{Advice, Contrast, FLAME_GRAPH, Location, Query, Sampler, WhereTime};
+use crate::defects::explain::{
+    Advice, Contrast, FLAME_GRAPH, Location, MemoryGrowth, Query, Sampler, WhereTime,
+};
 use crate::defects::oracle::commands::with_only;
 use crate::defects::oracle::judge::{Judge, RunLog};
 use crate::defects::oracle::prover::InstalledProver;
@@ -252,6 +254,7 @@ pub(crate) fn explained(args: &ExplainRequest, interrupt: &Interrupt) -> anyhow:
         Location::of(&script, &target, reference.solver(), &sampler, limit, &meter, interrupt)?
     };
     location.add_counters(&script, &target, &meter, interrupt)?;
+    location.memory = MemoryGrowth::measure(&script, &prover, &run, judge)?;
 
     let contrast =
         |fast| Contrast::of([&script, fast], &location, (&target, &sampler), limit, interrupt);

@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-use msf_solvers::solver::process::Interrupt;
+use msf_solvers::solver::process::{Interrupt, describe_missing_confinement};
 use msf_solvers::solver::profile::{Profiles, SolverSpec};
 use msf_solvers::solver::provision::{
-    Cache, ProvisionError, find, find_any, installed_releases, known_profiles, probe,
+    Cache, ProvisionError, find, installed_releases, known_profiles, probe,
 };
 use msf_support::failure::SolverUnusable;
 
@@ -23,6 +23,8 @@ struct Row {
     path: Option<PathBuf>,
     dialect: String,
     instrumented: bool,
+    /// Whether both its writes and its network are restricted.
+    confined: bool,
     summary: String,
     rejects: BTreeMap<String, Vec<String>>,
     /// All its versions that are set up, the newest first.
@@ -49,10 +51,7 @@ impl SolverList {
         let profiles = known_profiles(profiles, &cache)?;
         let specs = if wanted.is_empty() {
             let usual = profiles.iter().map(|profile| profile.name.parse());
-            let usual = usual.collect::<Result<Vec<SolverSpec>, _>>()?;
-            // A solver that is only set up in another version is listed in that one.
-            let choose = |spec| find_any(&spec, &profiles, &cache).map_or(spec, |it| it.spec);
-            usual.into_iter().map(choose).collect()
+            usual.collect::<Result<Vec<SolverSpec>, _>>()?
         } else {
             wanted.to_vec()
         };
@@ -84,14 +83,16 @@ impl SolverList {
             if let Some(path) = path {
                 writeln!(output, "  {}", path.display())?;
             }
-            if installed.len() > 1 && !self.is_named {
+            if installed.iter().any(|it| it != version) && !self.is_named {
                 writeln!(output, "  installed: {}", installed.join(" "))?;
             }
             for (family, operators) in rejects {
                 writeln!(output, "  rejects {family}: {}", operators.join(" "))?;
             }
         }
-        Ok(())
+
+        let confinement = describe_missing_confinement().unwrap_or(CONFINED);
+        Ok(writeln!(output, "\n{confinement}")?)
     }
 
     /// Checks that all that were asked for by name can be used.
@@ -102,6 +103,8 @@ impl SolverList {
     }
 }
 
+const CONFINED: &str = "solvers write only to their scratch folders and have no network, unless a \
+                        profile allows more";
 /// The health of a solver that works.
 const OK: &str = "ok";
 /// The health of a solver that has not been set up.
@@ -155,6 +158,9 @@ fn row(
         path,
         dialect: profile.dialect.to_string(),
         instrumented: profile.instrumented.is_some() && !spec.is_path(),
+        confined: describe_missing_confinement().is_none()
+            && !profile.network
+            && profile.writable.iter().all(|it| it != Path::new("/")),
         summary: profile.summary,
         rejects: profile.rejects,
     })

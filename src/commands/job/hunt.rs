@@ -34,6 +34,7 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{Interrupt, Scratch};
 use msf_solvers::solver::profile::Profiles;
 use msf_solvers::solver::provision::{Cache, known_profiles};
+use msf_support::number::counted;
 use msf_support::storage::file::remove_folder;
 use record::{Asked, Begun};
 pub(crate) use request::HuntRequest;
@@ -72,6 +73,9 @@ impl Hunted {
 
             let unjudged = tally.scripts.saturating_sub(tally.judged + tally.refused);
             gaps.extend(describe_gap(unjudged as usize, "without enough answers to judge them"));
+            if let unchecked @ 1.. = tally.count_unchecked_models() {
+                gaps.push(format!("{} could not be checked", counted(unchecked, "model")));
+            }
             if *ended != Some(Ended::Seeds) {
                 gaps.push("the hunt reached -n or its budget, so seeds may be left".to_owned());
             }
@@ -155,9 +159,18 @@ impl Begun {
         let hunted = interrupt.until(deadline, |halt| {
             let check = AnswerCheck { provers: &provers, limit: args.limit(), interrupt: halt };
             let mut keeping = Keeping::open(self, check, &display)?;
-            let result = keeping.continue_reductions(&mut state.tally).and_then(|()| {
-                hunt(source.as_ref(), &provers, &plan, &screening, &mut keeping, &mut state, halt)
-            });
+            let mut run = || {
+                keeping.continue_reductions(&mut state.tally, false)?;
+                let source = source.as_ref();
+                let ended =
+                    hunt(source, &provers, &plan, &screening, &mut keeping, &mut state, halt)?;
+
+                if ended == Ended::Seeds {
+                    keeping.continue_reductions(&mut state.tally, true)?;
+                }
+                anyhow::Ok(ended)
+            };
+            let result = run();
 
             let is_late = |&it: &Ended| it == Ended::Interrupted && !interrupt.is_set();
             let ended = result.as_ref().ok().map(|it| if is_late(it) { Ended::Time } else { *it });

@@ -191,7 +191,9 @@ pub(crate) fn with_query(file: &Path, script: Script) -> anyhow::Result<Script> 
 
 /// Warns if the dialect is a guess, and decides what the script means. `remedy` names a dialect.
 pub(crate) fn warn_of_escapes(file: &Path, text: &str, remedy: &str) {
+    // Only solvers of SMT-LIB 2.6 have the option for a larger alphabet.
     if !text.contains(":smt-lib-version")
+        && !text.contains(":strings-alpha-card")
         && dialect_in_run(file, text).is_none()
         && depends_on_dialect(text)
     {

@@ -1,5 +1,5 @@
-//! Checks an answer that only one solver gives, so that a wrong answer counts as no gain and makes
-//! no loss.
+//! Checks each solver's models and optima, and an answer that only one solver gives. So a wrong
+//! result solves nothing, counts as no gain, and makes no loss.
 
 use std::cmp::Reverse;
 use std::time::Duration;
@@ -11,15 +11,14 @@ use super::verdict::{Outcome, Pair, Verdict};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::caveats::Caveat;
 use crate::defects::oracle::commands::with_only;
-use crate::defects::oracle::each_query::MOST_ASKED_AGAIN;
+use crate::defects::oracle::each_query::{AnswerCheck, MOST_ASKED_AGAIN};
 use crate::defects::oracle::model::{has_option_of_meaning, lists_optima, without_own_options};
-use crate::defects::oracle::optima::{Optimum, ask_for_better, list_other_optima};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::alone;
+use crate::defects::oracle::results::CheckedResults;
 use crate::defects::oracle::role::Role;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::verification::{Trust, are_independent, has_small_model};
-use crate::defects::oracle::worth::ModelVerdict;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
@@ -57,6 +56,10 @@ impl Outcome {
     }
 
     pub(crate) fn apply_check(&mut self, check: Check) {
+        if check.result == Trust::Refuted {
+            self.wrong.get_mut(check.solver).get_or_insert_with(|| check.reason.clone());
+        }
+
         self.verdict = match (self.verdict, check.result) {
             (Verdict::Won | Verdict::Lost, Trust::Refuted) => Verdict::Wrong,
             (Verdict::Won, Trust::Contradicted) => Verdict::Opposite,
@@ -64,9 +67,68 @@ impl Outcome {
         };
         self.check = Some(check);
     }
+
+    /// Takes in what each solver has got wrong by itself. A fault that both have is no regression.
+    pub(crate) fn apply_results(&mut self, results: &Pair<CheckedResults>, names: Pair<&str>) {
+        self.models = results.map(|it| it.models);
+        self.lacks_model_check = results.target.unchecked.is_some();
+        self.is_newly_wrong = results.target.is_worse_than(&results.reference);
+
+        for role in Role::BOTH {
+            let CheckedResults { fault, unchecked, .. } = results.get(role);
+            let wrong = self.wrong.get_mut(role);
+            *wrong = wrong.take().or_else(|| fault.clone());
+
+            let name = names.get(role);
+            self.notes.extend(
+                unchecked.as_ref().map(|why| format!("a model of {name} is not checked: {why}")),
+            );
+        }
+
+        let has_fault = results.both().iter().any(|it| it.fault.is_some());
+        match self.verdict {
+            Verdict::Opposite => {
+                self.check = self.check.take().or_else(|| self.judge_optima(results))
+            }
+            Verdict::Crash | Verdict::Refused => {}
+            // A wrong model of the reference does not show that its answer is wrong.
+            Verdict::Lost | Verdict::Slower | Verdict::Unsettled if !self.is_newly_wrong => {}
+            _ if has_fault => self.verdict = Verdict::Wrong,
+            _ => {}
+        }
+    }
+
+    /// Only the first difference can excuse the target, because the later ones may follow from it.
+    fn judge_optima(&self, results: &Pair<CheckedResults>) -> Option<Check> {
+        let Pair { target, reference } = self.runs.as_ref()?;
+        let [_, of_reference] = target.find_other_optimum(reference)?;
+
+        let solver = match results.map(|it| it.wrong_optimum.as_ref()) {
+            _ if target.find_contradiction(reference).is_some() => return None,
+            Pair { target: Some(_), .. } => Role::Target,
+            Pair { reference: Some(wrong), .. } if wrong == of_reference => Role::Reference,
+            _ => {
+                let reason = "no check shows which optimum is wrong".to_owned();
+                return Some(Check { solver: Role::Target, result: Trust::Unverified, reason });
+            }
+        };
+        Some(Check { solver, result: Trust::Refuted, reason: results.get(solver).fault.clone()? })
+    }
 }
 
 impl Checker<'_> {
+    /// The models and optima of one solver's run.
+    pub(crate) fn check_results(
+        &self,
+        script: &Script,
+        role: Role,
+        run: &Run,
+    ) -> Result<CheckedResults> {
+        let provers = [&self.solvers.both().map(|it| *it), self.helpers].concat();
+        let check = AnswerCheck { provers: &provers, limit: self.limit, interrupt: self.interrupt };
+        check.check_results(*self.solvers.get(role), script, &run.list_answers())
+    }
+
     /// `None` if the outcome has no answer to check.
     pub(crate) fn check(&self, script: &Script, outcome: &Outcome) -> Result<Option<Check>> {
         let Some(runs) = &outcome.runs else { return Ok(None) };
@@ -82,9 +144,10 @@ impl Checker<'_> {
         }
 
         match (outcome.verdict, runs.target.find_contradiction(&runs.reference)) {
-            (Verdict::Opposite, None) => self.check_optima(script, runs),
-            (Verdict::Opposite, Some(_)) if is_listing => Ok(None),
-            (Verdict::Opposite, Some(query)) => self.check_contradiction(script, runs, query),
+            (Verdict::Opposite, Some(query)) if !is_listing => {
+                self.check_contradiction(script, runs, query)
+            }
+            (Verdict::Opposite, _) => Ok(None),
             _ => self.check_answers(script, runs, solver),
         }
     }
@@ -104,7 +167,7 @@ impl Checker<'_> {
 
         let solver = right.other();
         let check = || Check::refuting(solver, self.solvers.get(solver).name());
-        Ok((said.verdict == ModelVerdict::Satisfies).then(check))
+        Ok(said.holds(0).then(check))
     }
 
     /// The check that is worst for the target. One wrong answer spoils a win, and one right answer
@@ -151,7 +214,7 @@ impl Checker<'_> {
         let mut without_helpers = (Trust::Unverified, "and no check confirms that".to_owned());
         if *answer == Answer::Sat {
             let own = self.ask(solver, query)?;
-            if own.verdict == ModelVerdict::Satisfies {
+            if own.holds(0) {
                 return Ok((Trust::Verified, "and its model holds".to_owned()));
             }
             if own.model_is_wrong() {
@@ -172,7 +235,7 @@ impl Checker<'_> {
             return Ok(match without_helpers.0 {
                 _ if !other.is_solved() || said.model_is_wrong() => continue,
                 _ if other == answer => (Trust::Verified, format!("and {name} agrees")),
-                _ if said.verdict == ModelVerdict::Satisfies => {
+                _ if said.holds(0) => {
                     (Trust::Refuted, format!("but a model of {name} satisfies the query"))
                 }
                 Trust::Refuted => without_helpers,
@@ -180,41 +243,6 @@ impl Checker<'_> {
             });
         }
         Ok(without_helpers)
-    }
-
-    /// Only the first difference can excuse the target, because the later ones may follow from it.
-    fn check_optima(&self, script: &Script, runs: &Pair<Run>) -> Result<Option<Check>> {
-        let differences = || list_other_optima(&runs.target.optima, &runs.reference.optima);
-        let of_target = differences().take(MOST_ASKED_AGAIN).map(|[own, _]| (Role::Target, own));
-        let of_reference = differences().take(1).map(|[_, own]| (Role::Reference, own));
-
-        for (solver, claimed) in of_target.chain(of_reference) {
-            if self.has_better_model(script, runs, solver, claimed)? {
-                let name = self.solvers.get(solver).name();
-                let reason = format!(
-                    "{name} is wrong, because a model has a better value of {}",
-                    claimed.objective
-                );
-                return Ok(Some(Check { solver, result: Trust::Refuted, reason }));
-            }
-        }
-
-        let reason = "no check shows which optimum is wrong".to_owned();
-        Ok(Some(Check { solver: Role::Target, result: Trust::Unverified, reason }))
-    }
-
-    /// Whether the other solver finds a better value, and our evaluator accepts its model.
-    fn has_better_model(
-        &self,
-        script: &Script,
-        runs: &Pair<Run>,
-        solver: Role,
-        claimed: &Optimum,
-    ) -> Result<bool> {
-        let Some(better) = ask_for_better(script, &runs.get(solver).optima, claimed) else {
-            return Ok(false);
-        };
-        Ok(self.ask(*self.solvers.get(solver.other()), &better)?.verdict == ModelVerdict::Satisfies)
     }
 
     fn ask(&self, prover: &dyn Prover, query: &Script) -> Result<Testimony> {

@@ -13,6 +13,7 @@ use super::check::Check;
 use super::run::Run;
 use crate::defects::oracle::judge::{self, Key, RunLog, name_build};
 use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::results::CheckedResults;
 use msf_support::storage::{RecordError, json_lines};
 
 pub(crate) const RUNS: &str = "runs.jsonl";
@@ -39,6 +40,10 @@ enum Line {
         of: String,
         check: Check,
     },
+    Results {
+        of: String,
+        results: CheckedResults,
+    },
     Saved,
 }
 
@@ -56,6 +61,7 @@ struct State {
     /// The identity of each added build, by its name in the judge's log.
     identities: HashMap<String, String>,
     checks: HashMap<String, Check>,
+    results: HashMap<String, CheckedResults>,
     unsaved_checks: Vec<Line>,
     saved_bytes: u64,
     saved_at: Instant,
@@ -67,6 +73,7 @@ impl State {
             match line {
                 Line::Entry(entry) => self.waiting.push(*entry),
                 Line::Check { of, check } => drop(self.checks.insert(of, check)),
+                Line::Results { of, results } => drop(self.results.insert(of, results)),
                 Line::Saved => {}
             }
         }
@@ -83,6 +90,7 @@ impl SavedLog {
             waiting: Vec::new(),
             identities: HashMap::new(),
             checks: HashMap::new(),
+            results: HashMap::new(),
             unsaved_checks: Vec::new(),
             saved_bytes: json_lines::append(&path, 0, &lines)?,
             saved_at: Instant::now(),
@@ -119,6 +127,16 @@ impl SavedLog {
         self.state.lock().unsaved_checks.push(Line::Check { of, check });
     }
 
+    pub(crate) fn find_results(&self, of: &str) -> Option<CheckedResults> {
+        self.state.lock().results.get(of).cloned()
+    }
+
+    pub(crate) fn add_results(&self, of: String, results: CheckedResults) {
+        let mut state = self.state.lock();
+        state.results.insert(of.clone(), results.clone());
+        state.unsaved_checks.push(Line::Results { of, results });
+    }
+
     pub(crate) fn save_if_due(&self) -> Result<(), RecordError> {
         let is_due = self.state.lock().saved_at.elapsed() > SAVING_INTERVAL;
         if is_due { self.save() } else { Ok(()) }
@@ -150,7 +168,9 @@ fn read_lines(path: &Path, stale: &[&str]) -> Result<Vec<Line>, RecordError> {
     let (mut lines, _) = json_lines::read(path, "remove this file, and the queries run again")?;
     lines.retain(|line| match line {
         Line::Entry(entry) => !stale.contains(&entry.key.build.as_str()),
-        Line::Check { of, .. } => !stale.iter().any(|build| of.contains(build)),
+        Line::Check { of, .. } | Line::Results { of, .. } => {
+            !stale.iter().any(|build| of.contains(build))
+        }
         Line::Saved => false,
     });
     Ok(lines)

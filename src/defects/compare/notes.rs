@@ -2,8 +2,8 @@
 
 use super::run::Run;
 use super::verdict::{Outcome, Pair, Verdict};
+use crate::defects::oracle::commands::list_optimising;
 use crate::defects::oracle::omissions::Adaptation;
-use crate::defects::oracle::optima::list_optimising;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::role::Role;
 use msf_smt::smtlib::script::{Command, Script};

@@ -122,6 +122,16 @@ impl Run {
         self.answers.get(query) == Some(&Decision::Sat)
     }
 
+    /// Only `sat` and `unsat` are told apart from the rest.
+    pub(crate) fn list_answers(&self) -> Vec<Answer> {
+        let answer = |decision: &Decision| match decision {
+            Decision::Sat => Answer::Sat,
+            Decision::Unsat => Answer::Unsat,
+            Decision::Done | Decision::Open => Answer::Unknown(String::new()),
+        };
+        self.answers.iter().map(answer).collect()
+    }
+
     pub(super) fn name_answer(&self, query: usize) -> &'static str {
         match self.answers.get(query) {
             Some(Decision::Sat) => Answer::Sat.name(),

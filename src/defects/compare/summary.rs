@@ -40,6 +40,8 @@ pub(crate) struct Compared {
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub(crate) struct Row {
+    /// Its place among the inputs, from 1. It stands for the name in texts for others.
+    pub(crate) number: usize,
     pub(crate) name: String,
     pub(crate) path: String,
     pub(crate) digest: String,
@@ -54,6 +56,9 @@ pub(crate) struct Row {
     pub(crate) cure: Option<Cure>,
     #[serde(skip)]
     pub(crate) file: PathBuf,
+    /// The detail without the query's words, if it may have any.
+    #[serde(skip)]
+    pub(crate) public_detail: Option<String>,
 }
 
 /// An option with which the target does not lose a query.
@@ -106,6 +111,18 @@ pub(crate) struct OptionEffect {
 }
 
 impl Row {
+    /// A cure gives the reference's answers. That verifies them if the solvers `are_independent`.
+    pub(crate) fn add_cure(&mut self, cure: Cure, are_independent: bool) {
+        if are_independent
+            && let Some(check) = &mut self.outcome.check
+            && (check.solver, check.result) == (Role::Reference, Trust::Unverified)
+        {
+            check.result = Trust::Verified;
+            check.reason = format!("the target agrees with the reference under {}", cure.option);
+        }
+        self.cure = Some(cure);
+    }
+
     /// The runs, if they count for the scores.
     pub(crate) fn scored_runs(&self) -> Option<&Pair<Run>> {
         let counts = !matches!(self.outcome.verdict, Verdict::Refused | Verdict::Unsettled);
@@ -121,8 +138,8 @@ impl Row {
     /// Notes that a model proves one of two opposite answers wrong.
     pub(crate) fn refute(&mut self, solver: Role, name: &str) {
         if self.outcome.verdict == Verdict::Opposite {
-            self.outcome.check = Some(Check::refuting(solver, name));
-            self.regression = solver == Role::Target;
+            self.outcome.apply_check(Check::refuting(solver, name));
+            self.regression = self.outcome.is_regression();
         }
     }
 
@@ -140,11 +157,31 @@ impl Row {
     /// What the verdict and the runs do not say, but for the notes. The check of a loss is only
     /// news if it fails.
     pub(crate) fn describe(&self) -> String {
-        let Outcome { verdict, detail, check, .. } = &self.outcome;
-        let check = check.as_ref().filter(|it| it.result != Trust::Verified || verdict.is_gain());
+        self.add_checks(&self.outcome.detail)
+    }
 
-        let parts = [Some(detail), check.map(|it| &it.reason)].into_iter().flatten();
-        parts.filter(|it| !it.is_empty()).map(String::as_str).collect::<Vec<_>>().join("; ")
+    /// The same for others.
+    pub(super) fn describe_in_public(&self) -> String {
+        self.add_checks(self.public_detail.as_ref().unwrap_or(&self.outcome.detail))
+    }
+
+    fn add_checks(&self, detail: &str) -> String {
+        let Outcome { verdict, check, wrong, .. } = &self.outcome;
+        let is_news = |it: &&Check| match it.result {
+            Trust::Refuted => wrong.get(it.solver).is_none(),
+            Trust::Verified => verdict.is_gain(),
+            _ => true,
+        };
+
+        let of_check = check.as_ref().filter(is_news).map(|it| &it.reason);
+        let reasons = of_check.into_iter().chain(wrong.both().into_iter().flatten());
+        let parts = [detail].into_iter().chain(reasons.map(String::as_str));
+        parts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join("; ")
+    }
+
+    /// How texts for others call it.
+    pub(crate) fn name_in_public(&self) -> String {
+        format!("query {}", self.number)
     }
 
     /// How far the two times are apart. The clock does not resolve less than 10 ms.

@@ -1,14 +1,14 @@
 //! A comparison as Markdown: one screen for a terminal, and the same with lists for a pull request.
 
 use std::fmt::{self, Write};
-use std::path::Path;
 
 use super::summary::{Change, Compared, Cure, OptionEffect, Row};
 use super::verdict::{Pair, Verdict};
 use crate::defects::excerpts::{MOST_IN_LINE, MOST_QUOTED};
+use crate::defects::oracle::testimony::ModelCounts;
 use crate::defects::oracle::verification::Trust;
 use crate::defects::reports::Stopped;
-use crate::defects::reports::names::{with_short_names, without_paths};
+use crate::defects::reports::names::without_paths;
 use msf_smt::smtlib::printer::assertions_in_brief;
 use msf_support::duration::round_seconds;
 use msf_support::markdown::{Table, cell, code, plain, plain_cell};
@@ -20,7 +20,7 @@ use msf_support::text::shortened;
 enum Reader {
     /// On the screen.
     User,
-    /// In `compare.md`. They see no message that may quote a query.
+    /// In `compare.md`. They see no name of a file, and no word of a query.
     Others,
 }
 
@@ -28,6 +28,10 @@ impl Reader {
     /// Rows of each list. A comment on GitHub has at most 65,536 characters.
     fn most_rows(self) -> usize {
         if self == Reader::User { 5 } else { 25 }
+    }
+
+    fn name(self, row: &Row) -> String {
+        if self == Reader::User { code(&cell(&row.name)) } else { row.name_in_public() }
     }
 }
 
@@ -77,6 +81,7 @@ impl Compared {
         }
         remarks.extend(self.describe_unsolved());
         remarks.extend(self.describe_unverified_wins());
+        remarks.extend(self.describe_models());
         if let Some(first) = self.left_out.first() {
             let files = counted(self.left_out.len(), "script");
             let reason = first.reason.lines().next().unwrap_or_default();
@@ -106,6 +111,19 @@ impl Compared {
         (unverified > 0).then(|| {
             let wins = self.count(Verdict::Won);
             format!("Wins that no check confirms: {unverified} of {wins}. They may be wrong.")
+        })
+    }
+
+    /// Nothing if our evaluator has decided every model.
+    fn describe_models(&self) -> Option<String> {
+        let mut sum = ModelCounts::default();
+        for counts in self.queries.iter().flat_map(|row| row.outcome.models.both()) {
+            sum += *counts;
+        }
+
+        let ModelCounts { evaluated, by_solver, unchecked } = sum;
+        (by_solver + unchecked > 0).then(|| {
+            format!("Models: {evaluated} evaluated, {by_solver} checked only by their own solver, {unchecked} unchecked.")
         })
     }
 
@@ -162,7 +180,6 @@ impl Compared {
 
     /// The text of `compare.md`.
     pub(crate) fn markdown(&self) -> String {
-        let most = Reader::Others.most_rows();
         let mut out = self.describe_counts(Reader::Others);
         let _ = self.write_causes(&mut out, Reader::Others);
 
@@ -178,58 +195,31 @@ impl Compared {
             }
         }
 
-        if !self.left_out.is_empty() {
-            let _ =
-                writeln!(out, "\n<details><summary>{} skipped</summary>\n", self.left_out.len());
-            for file in self.left_out.iter().take(most) {
-                let _ = writeln!(out, "- {}", code(&cell(&file.name)));
-            }
-            let _ = write_rest(&mut out, self.left_out.len(), most);
-            out += "\n</details>\n";
-        }
-        self.make_path_remover()(&out)
+        out += "\nQueries are numbered as in `compare.html`, which has their names.\n";
+        self.remove_paths(&out)
     }
 
-    /// A function that takes absolute paths out of a text for others. Queries of the same name
-    /// keep the folders in which their paths differ.
-    pub(crate) fn make_path_remover(&self) -> impl Fn(&str) -> String {
-        let left_out = self.left_out.iter().map(|it| &it.name);
-        let names = self.queries.iter().map(|row| &row.name).chain(left_out).map(Path::new);
-        let paths: Vec<&Path> = names.filter(|it| it.is_absolute()).collect();
-        let common = paths
-            .first()
-            .and_then(|it| {
-                it.ancestors().skip(1).find(|it| paths.iter().all(|path| path.starts_with(it)))
-            })
-            .filter(|it| it.parent().is_some())
-            .map(|it| format!("{}/", it.display()));
-
-        let solvers = self.scores.both().map(|it| it.solver.as_str());
-        move |text| match &common {
-            Some(common) => {
-                without_paths(&with_short_names(text, &solvers).replace(common, ""), &solvers)
-            }
-            None => without_paths(text, &solvers),
-        }
+    /// Takes the paths of the solvers out of a text for others.
+    pub(crate) fn remove_paths(&self, text: &str) -> String {
+        without_paths(text, &self.scores.both().map(|it| it.solver.as_str()))
     }
 
     fn write_causes(&self, out: &mut String, reader: Reader) -> fmt::Result {
         let most = reader.most_rows();
         let suspects: Vec<&Row> =
-            self.queries.iter().filter(|row| row.outcome.verdict.is_suspect()).collect();
+            self.queries.iter().filter(|row| row.outcome.has_wrong_result()).collect();
         if !suspects.is_empty() {
             writeln!(out, "\n## Wrong or opposite answers, and crashes")?;
             write_rows(out, &suspects, reader)?;
         }
         for finding in self.findings.iter().take(most) {
-            let because = if reader == Reader::User { &*finding.because } else { "A finding" };
-            writeln!(out, "\n{}: see {}", plain(because), code(&finding.report))?;
+            writeln!(out, "\n{}: see {}", plain(&finding.because), code(&finding.report))?;
         }
 
         if !self.changes.is_empty() {
             write_changes(out, &self.changes, reader)?;
         }
-        self.write_cures(out, most)?;
+        self.write_cures(out, reader)?;
         for effect in &self.options {
             writeln!(out, "\n{}", self.describe_option(effect))?;
         }
@@ -258,7 +248,8 @@ impl Compared {
         Ok(())
     }
 
-    fn write_cures(&self, out: &mut String, most: usize) -> fmt::Result {
+    fn write_cures(&self, out: &mut String, reader: Reader) -> fmt::Result {
+        let most = reader.most_rows();
         let cures: Vec<(&Row, &Cure)> =
             self.queries.iter().filter_map(|row| Some((row, row.cure.as_ref()?))).collect();
         if cures.is_empty() {
@@ -266,7 +257,7 @@ impl Compared {
         }
 
         let table = Table::of(cures.iter().take(most))
-            .left("query", |(row, _)| code(&cell(&row.name)))
+            .left("query", |(row, _)| reader.name(row))
             .left("option", |(_, cure)| code(&cure.option))
             .right("target with it", |(_, cure)| cure.run.to_string());
         write!(out, "\n## Cures\n\n{table}")?;
@@ -282,7 +273,7 @@ impl Compared {
 
         let table = Table::of(notes.iter().take(most))
             .right("queries", |(_, rows)| rows.len())
-            .left("first", |(_, rows)| code(&cell(&rows[0].name)))
+            .left("first", |(_, rows)| reader.name(rows[0]))
             .left("note", |(note, _)| as_message_cell(note, reader));
         write!(out, "\n## Notes\n\n{table}")?;
         write_rest(out, notes.len(), most)
@@ -353,16 +344,12 @@ fn write_rows(out: &mut String, rows: &[&Row], reader: Reader) -> fmt::Result {
         "\n| query | verdict | target | reference | |\n| --- | --- | ---: | ---: | --- |"
     )?;
 
-    for row @ Row { name, outcome, .. } in rows.iter().take(most) {
+    for row @ Row { outcome, .. } in rows.iter().take(most) {
         let runs = outcome.runs.as_ref().map(|runs| runs.both().map(ToString::to_string));
         let runs = runs.unwrap_or_default().join(" | ");
-        // The detail of another optimum names its objective.
-        let is_quoted = reader == Reader::Others
-            && (matches!(outcome.verdict, Verdict::Refused | Verdict::Crash)
-                || outcome.has_only_other_optimum());
-        let detail =
-            if is_quoted { String::new() } else { as_message_cell(&row.describe(), reader) };
-        writeln!(out, "| {} | {} | {runs} | {detail} |", code(&cell(name)), outcome.verdict)?;
+        let detail = if reader == Reader::User { row.describe() } else { row.describe_in_public() };
+        let detail = as_code_cell(&detail, 2 * MOST_QUOTED);
+        writeln!(out, "| {} | {} | {runs} | {detail} |", reader.name(row), outcome.verdict)?;
     }
     write_rest(out, rows.len(), most)
 }

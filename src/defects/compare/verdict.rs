@@ -7,19 +7,27 @@ use serde::{Deserialize, Serialize};
 use super::check::Check;
 use super::run::{Fault, Run};
 use crate::defects::oracle::role::Role;
+use crate::defects::oracle::testimony::ModelCounts;
 use crate::defects::oracle::verification::Trust;
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 pub(crate) struct Pair<T> {
     pub(crate) target: T,
     pub(crate) reference: T,
 }
 
 impl<T> Pair<T> {
-    pub(super) fn get(&self, role: Role) -> &T {
+    pub(crate) fn get(&self, role: Role) -> &T {
         match role {
             Role::Target => &self.target,
             Role::Reference => &self.reference,
+        }
+    }
+
+    pub(super) fn get_mut(&mut self, role: Role) -> &mut T {
+        match role {
+            Role::Target => &mut self.target,
+            Role::Reference => &mut self.reference,
         }
     }
 
@@ -38,7 +46,7 @@ impl<T> Pair<T> {
 pub(crate) enum Verdict {
     /// One solver says `sat` and another `unsat`, or their optima differ.
     Opposite,
-    /// Only one of the two answers, and a check refutes it.
+    /// A check refutes a model, an optimum, or an answer that only one of the two gives.
     Wrong,
     /// One of the two crashes.
     Crash,
@@ -106,6 +114,15 @@ pub(crate) struct Outcome {
     pub(crate) runs: Option<Pair<Run>>,
     /// Of an answer that only one solver gives.
     pub(crate) check: Option<Check>,
+    /// Why each solver's result is wrong, if it is.
+    pub(crate) wrong: Pair<Option<String>>,
+    pub(crate) models: Pair<ModelCounts>,
+    /// Whether the target has a wrong model or optimum that the reference lacks.
+    #[serde(skip)]
+    pub(super) is_newly_wrong: bool,
+    /// Whether a model of the target has gone unchecked, although it can print them.
+    #[serde(skip)]
+    pub(crate) lacks_model_check: bool,
     /// What was left out or changed, was not compared, or has met its own resource limit.
     pub(crate) notes: Vec<String>,
     /// Whether the target runs only without a part of the query that its other version takes.
@@ -124,8 +141,9 @@ impl Outcome {
             self.runs.as_ref().is_some_and(|it| fault(&it.target) && !fault(&it.reference))
         };
         match self.verdict {
-            _ if self.is_partly_refused => true,
-            Verdict::Opposite | Verdict::Wrong => !self.is_refuted(Role::Reference),
+            _ if self.is_partly_refused || self.is_newly_wrong => true,
+            Verdict::Opposite => !self.is_refuted(Role::Reference),
+            Verdict::Wrong => self.is_refuted(Role::Target),
             Verdict::Lost | Verdict::Slower => true,
             Verdict::Crash | Verdict::Refused | Verdict::Unsettled => {
                 [Run::has_crashed, Run::is_refused, Run::says_nothing]
@@ -150,19 +168,34 @@ impl Outcome {
     /// Whether a check keeps this solver's answers from counting.
     pub(super) fn distrusts(&self, solver: Role) -> bool {
         let is_about = |it: &Check| it.solver == solver && it.result != Trust::Unverified;
-        self.verdict.is_suspect() && self.check.as_ref().is_some_and(is_about)
+        self.wrong.get(solver).is_some()
+            || (self.verdict.is_suspect() && self.check.as_ref().is_some_and(is_about))
     }
 
-    /// Whether a hunt can tell which solver is wrong. It judges no optimum.
+    /// Whether a hunt can tell which solver is wrong.
     pub(crate) fn is_for_hunt(&self) -> bool {
         let is_error = self.verdict == Verdict::Refused && self.is_regression();
-        is_error || (self.verdict.is_suspect() && !self.has_only_other_optimum())
+        is_error || self.has_wrong_result()
     }
 
-    pub(super) fn has_only_other_optimum(&self) -> bool {
-        self.runs.as_ref().is_some_and(|Pair { target, reference }| {
-            target.contradicts(reference) && target.find_contradiction(reference).is_none()
-        })
+    /// Whether a solver is or may be wrong. A loss keeps its verdict beside a wrong model.
+    pub(crate) fn has_wrong_result(&self) -> bool {
+        self.verdict.is_suspect() || self.wrong.both().into_iter().any(Option::is_some)
+    }
+
+    /// Whether its detail may quote the query.
+    pub(crate) fn may_quote(&self) -> bool {
+        let has_optima = self.runs.as_ref().is_some_and(|it| !it.target.optima.is_empty());
+        let has_message = |it: &Pair<Run>| it.both().iter().any(|run| !run.cell.detail.is_empty());
+
+        match self.verdict {
+            Verdict::Opposite => has_optima,
+            Verdict::Refused => true,
+            Verdict::Crash | Verdict::Unsettled | Verdict::Wrong => {
+                self.runs.as_ref().is_some_and(has_message)
+            }
+            _ => false,
+        }
     }
 
     /// Whether only one solver has come to the end so far.

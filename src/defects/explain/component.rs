@@ -80,11 +80,12 @@ impl Component {
         }
     }
 
-    /// The outermost theory counts, because it may start a solver of its own.
+    /// The outermost theory counts, because it may start a solver of its own. So does the search
+    /// for instances of quantifiers.
     fn of_stack(stack: &[&str]) -> Option<Component> {
-        let Some(theory) = stack.iter().find_map(|function| theory_of(function)) else {
-            return has_any(stack, QUANTIFIERS).then_some(Component::Quantifiers);
-        };
+        let instantiates = |function: &str| has_any(&[function], QUANTIFIERS);
+        let outermost = stack.iter().find(|it| instantiates(it) || theory_of(it).is_some())?;
+        let Some(theory) = theory_of(outermost) else { return Some(Component::Quantifiers) };
 
         let (_, name) = theory.split_once("::theory")?;
         name.split([':', '_', '<']).find(|word| !word.is_empty()).map(Component::named)
@@ -190,5 +191,15 @@ mod tests {
             Some(Component::NonlinearArithmetic)
         );
         assert_eq!(beside("smt::context::decide"), Some(Component::Arithmetic));
+    }
+
+    #[test]
+    fn a_theory_that_works_for_the_model_checker_is_not_where_the_solver_is_stuck() {
+        let sampled = stacks(&[
+            ("smt::model_checker::check;smt::theory_bv::internalize", 3),
+            ("smt::model_checker::check;smt::context::decide", 2),
+            ("smt::theory_bv::propagate", 2),
+        ]);
+        assert_eq!(Component::stuck_in(&sampled), Some(Component::Quantifiers));
     }
 }

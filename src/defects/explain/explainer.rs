@@ -117,7 +117,7 @@ fn instrumented(
         Err(error) => Err(format!(
             "The instrumented build of {} cannot be used, so nothing was counted ({error}). Name \
              one with `--instrumented`; `gcov-tools/README.md` says how to make one of any solver \
-             that GCC 12 to 15 compiles.",
+             that GCC 12 to 16 compiles.",
             target.label()
         )),
     })

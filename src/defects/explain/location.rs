@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::advice::Advice;
 use super::counters::{self, Counter, Counters};
+use super::memory::MemoryGrowth;
 use super::sampler::Sampler;
 use super::stacks::{LEAST_SAMPLES, Stacks};
 use crate::defects::excerpts::MOST_LISTED;
@@ -36,6 +37,8 @@ pub(crate) struct Location {
     /// The command of a time limit that the target ignores.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     ignored_limit: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) memory: Option<MemoryGrowth>,
     /// Terms that show a missing rewrite, each with what the target and the reference simplify it
     /// to.
     #[serde(default)]
@@ -86,6 +89,7 @@ impl Location {
             reference: None,
             counters: Vec::new(),
             ignored_limit: None,
+            memory: None,
             rewrites: Vec::new(),
             growing: None,
             advice: None,
@@ -182,6 +186,7 @@ impl Location {
             "functions": self.listed().into_iter().map(function).collect::<Vec<_>>(),
             "not_sampled": self.stacks.as_ref().err(),
             "counters": self.counters,
+            "memory": self.memory,
             "ignores_timeout": self.ignored_limit.is_some(),
         })
     }
@@ -243,8 +248,14 @@ impl Location {
     }
 
     fn write_counters(&self, out: &mut String) -> fmt::Result {
+        if let Some(growth) = self.memory {
+            writeln!(out, "\n{growth}")?;
+        }
         if let Some(sentence) = self.ignored_limit() {
             return writeln!(out, "\n{sentence}");
+        }
+        if self.counters.is_empty() && self.memory.is_some() {
+            return Ok(());
         }
         if self.counters.is_empty() {
             return writeln!(out, "\nThe solver printed no counter that grows.");
@@ -270,6 +281,7 @@ mod tests {
             reference: Some(("old".into(), stacks(of_reference))),
             counters: Vec::new(),
             ignored_limit: None,
+            memory: None,
             rewrites: Vec::new(),
             growing: None,
             advice: None,
@@ -307,6 +319,7 @@ mod tests {
             reference: Some(("old".into(), stacks(&[("main", 4)]))),
             counters: vec![Counter { name: "splits".into(), values: [3, 40] }],
             ignored_limit: None,
+            memory: None,
             rewrites: Vec::new(),
             growing: None,
             advice: None,

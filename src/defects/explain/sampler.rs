@@ -143,7 +143,7 @@ pub(crate) fn record_samples(
 
     let mut bytes = Vec::new();
     let read = file.rewind().and_then(|()| file.take(MOST_BYTES).read_to_end(&mut bytes));
-    let samples = String::from_utf8_lossy(&bytes).into_owned();
+    let samples = String::from_utf8_lossy_owned(bytes);
     Ok(read.map(|_| (Timed::of(answer, &run), samples)).map_err(|error| error.to_string()))
 }
 

@@ -13,6 +13,7 @@ use super::timer::{SizedScript, Timer};
 use crate::defects::oracle::judge::thresholds::allow_for_noise;
 use crate::defects::oracle::role::Role;
 use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::name_dialect;
 use msf_smt::smtlib::script::Script;
 use msf_smt::template::Template;
 
@@ -52,11 +53,12 @@ impl Growing {
 
     /// The same as a solver of this dialect reads it.
     pub(crate) fn text(&self, dialect: Dialect) -> String {
-        if self.is_spelled_alike_in(dialect) {
+        let text = if self.is_spelled_alike_in(dialect) {
             self.template.text(self.size).unwrap_or_default()
         } else {
             self.script().to_text(dialect).unwrap_or_default()
-        }
+        };
+        name_dialect(text, dialect)
     }
 
     pub(crate) fn is_spelled_alike_in(&self, dialect: Dialect) -> bool {

@@ -202,7 +202,7 @@ impl Ladder {
     }
 
     fn distance_at(self, size: u32) -> u32 {
-        1 << (size.max(1).ilog2() + 1).saturating_sub(self.0)
+        1 << size.max(1).bit_width().saturating_sub(self.0)
     }
 
     fn below(self, size: u32) -> u32 {
@@ -226,7 +226,10 @@ mod tests {
                 std::iter::successors(Some(ladder.below(size)), |&it| Some(ladder.above(it)));
             let rungs: Vec<u32> = rungs.take(4).collect();
 
-            assert!(rungs.windows(2).all(|it| ladder.below(it[1]) == it[0]), "{rungs:?}");
+            assert!(
+                rungs.array_windows().all(|[one, next]| ladder.below(*next) == *one),
+                "{rungs:?}"
+            );
             rungs
         };
 

@@ -11,7 +11,6 @@ use crate::defects::oracle::model::lists_optima;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::{has_warm_up, plain_query};
 use crate::defects::oracle::testimony::Testimony;
-use crate::defects::oracle::worth::ModelVerdict;
 use msf_smt::anonymous::Renaming;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
@@ -43,7 +42,7 @@ impl Test {
             let mut said = BTreeSet::new();
             for prover in judge.provers {
                 let testimony = Testimony::of(*prover, &single, judge.limit, judge.interrupt)?;
-                if testimony.verdict == ModelVerdict::Satisfies {
+                if testimony.holds(0) {
                     return Ok(Some(Answer::Sat));
                 }
                 if testimony.timed.answer.is_solved() && !testimony.model_is_wrong() {
@@ -64,15 +63,15 @@ impl Test {
             .collect()
     }
 
-    /// Whether the answers are still these without the user's literals.
-    pub(crate) fn keeps_answers_renamed(
+    /// Whether the answers are still these under a renaming.
+    pub(super) fn keeps_answers(
         &self,
+        renaming: &mut Renaming,
         answers: &[Answer],
         judge: AnswerCheck<'_>,
     ) -> Result<bool, OracleError> {
-        let mut renaming = Renaming::default();
         let script = renaming.rename_script(&self.script);
-        if self.is_generated || !renaming.has_changed_literals() {
+        if !renaming.may_change_answers() {
             return Ok(true);
         }
         let Some(script) = script else { return Ok(false) };

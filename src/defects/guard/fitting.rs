@@ -1,22 +1,24 @@
 //! Fits an exported test to a good and a bad version of the solver, by running its file on both.
 //! The suites wait for minutes and limit no memory, so the test must bring its own limits.
 
+use std::collections::BTreeMap;
+
 use super::export::Format;
 use super::suite_test::{PATIENCE_SECONDS, SuiteTest, Trial};
 use super::test::Test;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::AllCommands;
 use crate::defects::oracle::commands::further_commands;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::judge::thresholds::MUCH_MEMORY;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
-use msf_smt::anonymous::Renaming;
+use msf_smt::anonymous::{Renaming, Values, find_needed_values};
 use msf_smt::smtlib::canonical::canonical_hash;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::template::Template;
 use msf_solvers::evaluate::behaviour::work_in;
 use msf_solvers::solver::answer::Answer;
-use msf_solvers::solver::process::Interrupt;
 use msf_solvers::solver::profile::SolverSpec;
 use msf_solvers::solver::statistics::statistics;
 
@@ -57,7 +59,8 @@ pub(crate) struct Fitting<'a> {
     pub(crate) found_in: Option<&'a SolverSpec>,
     pub(crate) good: Option<&'a InstalledProver>,
     pub(crate) bad: Option<&'a InstalledProver>,
-    pub(crate) interrupt: &'a Interrupt,
+    /// Verifies the answers of a copy with other values.
+    pub(crate) check: AnswerCheck<'a>,
 }
 
 impl Fitting<'_> {
@@ -95,16 +98,46 @@ impl Fitting<'_> {
     /// The test without the user's words. `None` if it tells the versions apart only with them.
     fn fit_renamed(&self, script: &Script) -> anyhow::Result<Option<(Fitted, Passing)>> {
         let mut renaming = Renaming::default();
-        let Some(renamed) = renaming.rename_script(script) else { return Ok(None) };
+        if renaming.rename_script(script).is_none() {
+            return Ok(None);
+        }
         if self.test.is_generated || !renaming.has_met_words() {
             return self.fit_script(script).map(Some);
         }
 
-        let (fitted, passing) = self.fit_script(&renamed)?;
+        let mut tried = BTreeMap::new();
+        let needed = find_needed_values(renaming.values(), |kept| {
+            let fitted = self.fit_copy(script, kept)?;
+            let guards = matches!(fitted, Some((_, Passing::OnlyGood)));
+            tried.insert(kept.clone(), fitted);
+            anyhow::Ok(guards)
+        })?;
+
+        // If no copy tells the versions apart, nothing shows which values the defect needs.
+        let kept = needed.as_ref().unwrap_or(renaming.values());
+        let Some((fitted, passing)) = tried.remove(kept).flatten() else { return Ok(None) };
         let needs_original = passing != Passing::OnlyGood
             && self.good.is_some()
             && self.fit_script(script)?.1 == Passing::OnlyGood;
         Ok((!needs_original).then_some((fitted, passing)))
+    }
+
+    /// The test with only these of the user's values. `None` if its answers are others then.
+    fn fit_copy(
+        &self,
+        script: &Script,
+        kept: &Values,
+    ) -> anyhow::Result<Option<(Fitted, Passing)>> {
+        let mut renaming = Renaming::keeping(kept);
+        let Some(renamed) = renaming.rename_script(script) else { return Ok(None) };
+        let kept_values = renaming.name_kept_values();
+        if !self.test.keeps_answers(&mut renaming, self.answers, self.check)? {
+            return Ok(None);
+        }
+
+        let (mut fitted, passing) = self.fit_script(&renamed)?;
+        fitted.warnings.extend(kept_values.map(|it| format!("it keeps these values: {it}")));
+        Ok(Some((fitted, passing)))
     }
 
     fn fit_script(&self, script: &Script) -> anyhow::Result<(Fitted, Passing)> {
@@ -147,7 +180,7 @@ impl Fitting<'_> {
         if further_commands(script).is_empty() {
             return Ok(None);
         }
-        Ok(AllCommands::of(script, bad, *limit, Judge::new(self.interrupt))?
+        Ok(AllCommands::of(script, bad, *limit, Judge::new(self.check.interrupt))?
             .slow
             .map(|it| it.script))
     }
@@ -179,7 +212,7 @@ impl Fitting<'_> {
     ) -> Result<Option<Trial>, OracleError> {
         let mut first_failure = None;
         for mut test in self.list_variants(&fitted.test) {
-            let trial = test.run(good.solver(), self.interrupt)?;
+            let trial = test.run(good.solver(), self.check.interrupt)?;
             adopt_output(&mut test, &trial);
 
             let Some(failure) = test.find_failure(&trial) else {
@@ -188,7 +221,7 @@ impl Fitting<'_> {
                     fitted.warnings.push("it has no limit on the work".to_owned());
                 }
                 fitted.test = limited.unwrap_or(test);
-                fitted.test.disable_failing_testers(good.solver(), self.interrupt)?;
+                fitted.test.add_exemptions(good.solver(), self.check.interrupt)?;
                 return Ok(Some(trial));
             };
 
@@ -229,7 +262,7 @@ impl Fitting<'_> {
         good: &InstalledProver,
     ) -> Result<Option<SuiteTest>, OracleError> {
         let counting = test.clone().with_last_command("(get-info :all-statistics)");
-        let output = counting.run(good.solver(), self.interrupt)?.run.whole_output();
+        let output = counting.run(good.solver(), self.check.interrupt)?.run.whole_output();
         let Some(work) = output.and_then(|[output, _]| work_in(&statistics(&output))) else {
             return Ok(None);
         };
@@ -255,12 +288,13 @@ impl Fitting<'_> {
     }
 
     fn keep_if_good_passes(&self, test: SuiteTest) -> Result<Option<SuiteTest>, OracleError> {
-        let trial = self.good.map(|good| test.run(good.solver(), self.interrupt)).transpose()?;
+        let trial =
+            self.good.map(|good| test.run(good.solver(), self.check.interrupt)).transpose()?;
         Ok(trial.is_some_and(|it| test.find_failure(&it).is_none()).then_some(test))
     }
 
     fn run_bad(&self, test: &SuiteTest) -> Result<Option<Trial>, OracleError> {
-        self.bad.map(|bad| test.run(bad.solver(), self.interrupt)).transpose()
+        self.bad.map(|bad| test.run(bad.solver(), self.check.interrupt)).transpose()
     }
 }
 

@@ -45,6 +45,8 @@ pub(crate) struct SuiteTest {
     pub(super) arguments: Vec<String>,
     /// The testers of cvc5's suite that the good version fails.
     disabled: Vec<&'static str>,
+    /// Whether cvc5's `safe` builds must skip it.
+    is_unrestricted: bool,
     /// The commands before the script.
     settings: String,
     script: String,
@@ -73,6 +75,7 @@ impl SuiteTest {
             format,
             arguments: Vec::new(),
             disabled: Vec::new(),
+            is_unrestricted: false,
             settings: String::new(),
             script: String::new(),
             expected: answers.iter().flat_map(|it| [it.name(), "\n"]).collect(),
@@ -115,6 +118,7 @@ impl SuiteTest {
         }
         if needs_expert_arrays(&self.script) {
             self = self.with_argument("--arrays-exp");
+            self.is_unrestricted = true;
         }
         Ok(self)
     }
@@ -139,6 +143,9 @@ impl SuiteTest {
     fn text(&self) -> String {
         let mut text = String::new();
         if self.format == Format::Cvc5 {
+            if self.is_unrestricted {
+                text += "; REQUIRES: unrestricted-mode\n";
+            }
             if !self.arguments.is_empty() {
                 let _ = writeln!(text, "; COMMAND-LINE: {}", self.arguments.join(" "));
             }
@@ -171,14 +178,19 @@ impl SuiteTest {
         Ok(Trial { answer, run })
     }
 
-    /// Runs the suite's further testers on the good version, and disables those that it fails.
-    pub(super) fn disable_failing_testers(
+    /// Runs the good version in safe mode and with the suite's further testers, and exempts the test
+    /// from those that it fails.
+    pub(super) fn add_exemptions(
         &mut self,
         good: &Solver,
         interrupt: &Interrupt,
     ) -> Result<(), OracleError> {
         if self.format != Format::Cvc5 {
             return Ok(());
+        }
+
+        if let Some(safe) = good.in_safe_mode() {
+            self.is_unrestricted |= self.find_failure(&self.run(&safe, interrupt)?).is_some();
         }
 
         for tester in TESTERS {

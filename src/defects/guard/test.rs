@@ -10,6 +10,7 @@ use crate::defects::decisions::{Decision, Decisions};
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::all_commands::{AllCommands, SlowCommand};
 use crate::defects::oracle::commands::with_only;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::judge::{Judge, Symptom};
 use crate::defects::oracle::model::{has_option_of_meaning, lists_optima};
 use crate::defects::oracle::model_search::ModelSearch;
@@ -17,7 +18,6 @@ use crate::defects::oracle::omissions::Adaptation;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::queries::{alone, has_warm_up, listed, to_query};
-use crate::defects::oracle::testimony::Testimony;
 use crate::defects::results::PathKind;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
@@ -221,12 +221,10 @@ impl Test {
             let detail = if is_done { "done".to_owned() } else { run.timed.answer.to_string() };
             return ended(if is_done { Outcome::Pass } else { Outcome::Error }, detail);
         }
-        if is_judged && answers == [Answer::Sat] {
-            let said = Testimony::of(solver, script, limit, interrupt)?;
-            if let Some((message, _)) = said.crash() {
-                return wrong(format!("crash ({message})"));
-            } else if said.model_is_wrong() {
-                return wrong("its model is invalid".to_owned());
+        if self.checks_model && !has_option_of_meaning(script) {
+            let check = AnswerCheck { provers: &[], limit, interrupt };
+            if let Some(fault) = check.check_results(solver, script, &answers)?.fault {
+                return wrong(fault);
             }
         }
         if is_warm_up_open {

@@ -11,12 +11,13 @@ use super::findings::Sighting;
 use super::found::Found;
 use super::source::Case;
 use super::tally::{NO_LOGIC, Tally};
+use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::{Finding, FindingKind, judge, programs};
-use crate::defects::oracle::each_query::{Accusation, AnswerCheck};
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::model::without_own_options;
+use crate::defects::oracle::queries::to_query;
 use crate::defects::oracle::testimony::Testimony;
-use crate::defects::oracle::worth::ModelVerdict;
 use msf_solvers::solver::answer::Answer;
 use msf_support::order::Order;
 
@@ -76,7 +77,8 @@ impl AnswerCheck<'_> {
             return self.judged(case, testimonies);
         }
         let seconds: f64 = testimonies.iter().map(Testimony::seconds).sum();
-        if findings(case, &testimonies).is_empty() {
+        let has_optima = testimonies.iter().any(|it| !it.optima.is_empty());
+        if findings(case, &testimonies).is_empty() && !has_optima {
             return Ok(Heard { testimonies, seconds, ..Heard::default() });
         }
         let heard = self.judged(case, self.testimonies(&case.script)?)?;
@@ -123,28 +125,21 @@ impl AnswerCheck<'_> {
         said: &[Testimony],
         seconds: &mut f64,
     ) -> Result<Vec<Found>, OracleError> {
-        let (mut accusations, further) = if case.is_satisfied() {
-            self.accusations(&case.script, case.truth(), said)?
+        *seconds += said.iter().map(Testimony::seconds).sum::<f64>();
+        let mut findings = if case.is_satisfied() {
+            self.accuse(&case.script, case.truth(), said, seconds)?
         } else {
-            (Vec::new(), 0.0)
+            Vec::new()
         };
-        *seconds += further + said.iter().map(Testimony::seconds).sum::<f64>();
-        accusations.order_by_key(|it| it.finding.kind != FindingKind::Crash);
-
-        let found = |Accusation { finding, alone, .. }| {
-            let (script, testimonies) =
-                alone.unwrap_or_else(|| (case.script.clone(), said.to_vec()));
-            Found { case: case.with_script(script), testimonies, finding }
-        };
-        let mut all: Vec<Found> = accusations.into_iter().map(found).collect();
+        findings.order_by_key(|it| it.kind != FindingKind::Crash);
 
         let finders = FindingKind::value_variants().iter().filter_map(|it| it.finder());
         for find in finders.filter(|_| case.seeks_all_kinds) {
-            for finding in find(self, &case.script, said, seconds)? {
-                all.push(Found { case: case.clone(), testimonies: said.to_vec(), finding });
-            }
+            findings.extend(find(self, &case.script, said, seconds)?);
         }
-        Ok(all)
+
+        let found = |finding| Found { case: case.clone(), testimonies: said.to_vec(), finding };
+        Ok(findings.into_iter().map(found).collect())
     }
 }
 
@@ -173,19 +168,35 @@ impl Tally {
                 refusals.count += 1;
                 refusals.words = answer.to_string();
             }
+            self.count_models(case, testimony);
         }
         if case.number == 1 {
             self.count_logic(case, heard);
         }
         self.against_status.extend(case.against_status(&heard.testimonies));
-        let is_known = case.assignment.is_some()
-            || heard.testimonies.iter().any(|each| each.verdict == ModelVerdict::Satisfies);
+        let is_known =
+            case.assignment.is_some() || heard.testimonies.iter().any(Testimony::proves_all);
         let enough = if is_known || heard.testimonies.len() == 1 { 1 } else { 2 };
         let that = |is: fn(&Answer) -> bool| {
             heard.testimonies.iter().filter(|each| is(&each.timed.answer)).count()
         };
         self.judged += u64::from(that(Answer::is_solved) >= enough);
         self.refused += u64::from(that(|answer| !answer.is_refusal()) < enough);
+    }
+
+    fn count_models(&mut self, case: &Case, testimony: &Testimony) {
+        let Testimony { solver, answers, models, .. } = testimony;
+        if !models.is_empty() {
+            *self.models.entry(solver.clone()).or_default() += testimony.count_models();
+        }
+
+        if let Some((query, why)) = testimony.list_unchecked_models().next()
+            && self.unchecked_models.len() < MOST_LISTED
+        {
+            let place = to_query(query, answers.len());
+            self.unchecked_models
+                .push(format!("{}: {solver} answers sat{place}: {why}", case.seed));
+        }
     }
 
     /// Counts a seed, by its first script, for all who take it.

@@ -14,7 +14,6 @@ use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::judge::thresholds::{SHORTEST_LIMIT, TRIAL_FACTOR};
 use crate::defects::oracle::prover::{Prover, Question};
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
-use crate::defects::oracle::worth::ModelVerdict;
 use crate::defects::reduce::property::{Judgement, Prescreen, Property, Rigour};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
@@ -77,18 +76,18 @@ impl<'a> KeptFinding<'a> {
             prescreen: Prescreen::default(),
             by_query: None,
         };
+        let query = found.finding.query();
         let opposing = |wanted: &str| {
-            let other = found.testimonies.iter().find(|each| {
-                each.solver != *name && !each.model_is_wrong() && each.timed.answer.name() == wanted
-            })?;
-            Some((by_name(&other.solver)?, other.timed.answer.clone()))
+            let mut others = found.testimonies.iter().filter(|it| it.solver != *name);
+            let other = others.find(|it| !it.has_wrong_model(query) && it.says(query, wanted))?;
+            Some((by_name(&other.solver)?, Answer::said(wanted)?))
         };
         let is_by_query = match kept.kind {
             FindingKind::RefutationUnsoundness => {
-                found.case.assignment.is_none()
-                    && found.testimonies.iter().all(|it| it.verdict != ModelVerdict::Satisfies)
+                found.case.assignment.is_none() && found.witness(provers).is_none()
             }
             FindingKind::Disagreement => testimony.answers.len() > 1,
+            FindingKind::WrongOptimum => true,
             _ => false,
         };
         let wanted = kept.kind.list_opposing_answers(&kept.answer);
@@ -150,7 +149,32 @@ impl<'a> KeptFinding<'a> {
         Ok(timed.answer)
     }
 
-    /// Whether the guilty solver is wrong about `script` as it was.
+    /// Whether the guilty solver is wrong about `script` as it was, and the other one opposes it.
+    fn holds(
+        &self,
+        script: &Script,
+        rigour: Rigour,
+        interrupt: &Interrupt,
+    ) -> Result<bool, OracleError> {
+        let guilty = rigour.prover(self.guilty, interrupt);
+        let queries = if self.kind.is_about_model() {
+            self.testimony(guilty, script, interrupt)?.list_wrong_models()
+        } else {
+            let last = script.queries().count().saturating_sub(1);
+            Vec::from_iter(self.is_wrong(guilty, script, interrupt)?.then_some(last))
+        };
+        let Some((other, answer)) = self.opposed.as_ref().filter(|_| !queries.is_empty()) else {
+            return Ok(!queries.is_empty());
+        };
+
+        let reply =
+            rigour.prover(*other, interrupt).ask(&Question::new(script, self.limit), interrupt)?;
+        self.add(reply.timed.cpu_seconds);
+        let answers = reply.answers(script);
+        Ok(queries.iter().any(|&query| answers.get(query) == Some(answer)))
+    }
+
+    /// For the kinds that are about no model.
     fn is_wrong(
         &self,
         guilty: &dyn Prover,
@@ -158,9 +182,6 @@ impl<'a> KeptFinding<'a> {
         interrupt: &Interrupt,
     ) -> Result<bool, OracleError> {
         Ok(match self.kind {
-            FindingKind::InvalidModel | FindingKind::SolutionUnsoundness => {
-                self.testimony(guilty, script, interrupt)?.model_is_wrong()
-            }
             // What is reported is the script itself, which asks for no model.
             FindingKind::RefutationUnsoundness if !script.is_incremental() => {
                 self.answer(guilty, script, interrupt)? == Answer::Unsat
@@ -189,9 +210,7 @@ impl<'a> KeptFinding<'a> {
                 let answer = self.answer(guilty, script, interrupt)?;
                 answer.is_refusal() && is_same_crash(answer.detail(), self.answer.detail())
             }
-            FindingKind::Disagreement | FindingKind::Incompleteness => {
-                self.answer(guilty, script, interrupt)?.name() == self.answer.name()
-            }
+            _ => self.answer(guilty, script, interrupt)?.name() == self.answer.name(),
         })
     }
 }
@@ -220,15 +239,11 @@ impl Property for KeptFinding<'_> {
             return Ok(Judgement::Fails);
         }
         self.prescreen.judge(self.guilty, rigour, interrupt, |rigour| {
-            if !self.is_wrong(rigour.prover(self.guilty, interrupt), script, interrupt)? {
-                return Ok(Judgement::Fails);
-            }
-            if let Some((prover, answer)) = &self.opposed
-                && self.answer(rigour.prover(*prover, interrupt), script, interrupt)? != *answer
-            {
-                return Ok(Judgement::Fails);
-            }
-            Ok(Judgement::Holds)
+            Ok(if self.holds(script, rigour, interrupt)? {
+                Judgement::Holds
+            } else {
+                Judgement::Fails
+            })
         })
     }
 }

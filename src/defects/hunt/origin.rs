@@ -4,6 +4,7 @@ use super::jury::Jury;
 use super::outcome::Origin;
 use super::shown::Shown;
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::correctness::FindingKind;
 use crate::defects::oracle::procedures::{Z3_HORN, other_procedures};
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::Testimony;
@@ -59,6 +60,10 @@ impl Jury<'_> {
         let said = Testimony::of(solver, shown.script(), self.check.limit, self.check.interrupt)?;
         self.charge(said.seconds());
 
+        if shown.finding().kind == FindingKind::WrongOptimum {
+            return self.try_optima(solver, shown, &said);
+        }
+
         let is_sound = |it: &Testimony| {
             it.timed.answer.is_solved() && !it.model_is_wrong() && it.crash().is_none()
         };
@@ -70,6 +75,20 @@ impl Jury<'_> {
             Conduct::Right
         } else {
             Conduct::Unclear
+        })
+    }
+
+    fn try_optima(
+        &self,
+        solver: &dyn Prover,
+        shown: &Shown<'_>,
+        said: &Testimony,
+    ) -> Result<Conduct, OracleError> {
+        let check = self.check.of_optima(solver);
+        Ok(match self.pay(|seconds| check.find_wrong(shown.script(), &said.optima, seconds))? {
+            Some(_) => Conduct::WrongAlike,
+            None if said.optima.is_empty() => Conduct::Unclear,
+            None => Conduct::Right,
         })
     }
 }

@@ -249,6 +249,10 @@ impl Outcome {
                 counts.iter().map(|(answer, count)| format!("{count} {answer}")).collect();
             let _ = writeln!(text, "{solver}: {}", counts.join(", "));
         }
+        if let unchecked @ 1.. = tally.count_unchecked_models() {
+            let _ = writeln!(text, "{} could not be checked:", counted(unchecked, "model"));
+            text.extend(tally.unchecked_models.iter().map(|line| format!("  {line}\n")));
+        }
         for (known, times) in &tally.known {
             let findings = counted(*times as usize, "finding");
             let _ = writeln!(text, "{findings} matched the known text {known:?}");

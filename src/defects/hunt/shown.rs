@@ -86,15 +86,9 @@ impl<'a> Shown<'a> {
         };
         truths.dedup();
         for truth in truths {
-            let (accusations, further) = check.accusations(script, truth, &testimonies)?;
-            *seconds += further;
             let findings = match found.finding.kind.finder() {
                 Some(find) => find(check, script, &testimonies, seconds)?,
-                None => accusations
-                    .into_iter()
-                    .filter(|it| it.alone.is_none())
-                    .map(|it| it.finding)
-                    .collect(),
+                None => check.accuse(script, truth, &testimonies, seconds)?,
             };
             let is_same =
                 |it: &Finding| found.finding.is_like(it) && !crashed_once(it, &testimonies);

@@ -9,7 +9,7 @@ use super::seeds::Unusable;
 use super::source::Case;
 use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::oracle::correctness::{Finding, FindingKind};
-use crate::defects::oracle::testimony::Testimony;
+use crate::defects::oracle::testimony::{ModelCounts, Testimony};
 use msf_smt::smtlib::dialect::Dialect;
 
 /// How tables call the logic of a script that sets none.
@@ -36,6 +36,12 @@ pub(crate) struct Tally {
     pub left_out: Vec<String>,
     /// The solvers' last answers, by solver and answer.
     pub answers: BTreeMap<String, BTreeMap<String, u64>>,
+    /// The models of each solver's `sat` answers, by who has checked them.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub models: BTreeMap<String, ModelCounts>,
+    /// Why the first unchecked ones are so, a line each.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unchecked_models: Vec<String>,
     /// Seeds by logic and by who takes their first script, options aside.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub logics: BTreeMap<String, BTreeMap<String, u64>>,
@@ -147,6 +153,12 @@ impl Tally {
             let refusals = self.refusals.entry(solver).or_default();
             *refusals = Refusals { count: refusals.count + count, words };
         }
+        for (solver, counts) in other.models {
+            *self.models.entry(solver).or_default() += counts;
+        }
+        self.unchecked_models.extend(other.unchecked_models);
+        self.unchecked_models.truncate(MOST_LISTED);
+
         self.against_status.extend(other.against_status);
         self.internal_errors.extend(other.internal_errors);
     }
@@ -160,6 +172,10 @@ impl Tally {
             lines.push(format!("  and {more} more\n"));
         }
         lines.concat()
+    }
+
+    pub(crate) fn count_unchecked_models(&self) -> usize {
+        self.models.values().map(|it| it.unchecked).sum()
     }
 
     /// What is left of a budget.

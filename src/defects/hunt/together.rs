@@ -2,17 +2,17 @@
 //! asked.
 //!
 //! Most of what a small formula costs is the start of a process. What a solver refuses, does not
-//! come to, or answers otherwise than the others is asked about once more, on its own and with the
-//! question for a model.
+//! come to, answers otherwise than the others, or gives no valid model for is asked about once
+//! more, on its own.
 
 use std::time::Duration;
 
 use super::hearing::Heard;
 use super::source::Case;
 use crate::defects::oracle::OracleError;
-use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::prover::{Prover, Together};
+use crate::defects::oracle::responses::Response;
 use crate::defects::oracle::testimony::Testimony;
-use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 
 /// What was heard of scripts that all provers agree on; none of the others. With it, the CPU
@@ -30,15 +30,26 @@ pub(super) fn agreed(
     }
     let seconds = all.iter().fold(0.0, |sum, each| sum + each.seconds);
     let heard = (0..cases.len()).map(|place| {
-        let answers: Vec<&Answer> =
-            all.iter().map(|each| each.answers[place].as_ref()).collect::<Option<_>>()?;
-        if answers.contains(&&Answer::Sat) && answers.contains(&&Answer::Unsat) {
+        let testify = |(prover, said): (&&dyn Prover, &Together)| {
+            let (answer, text) = said.answers[place].as_ref()?;
+            let response = Response { answer: answer.clone(), text };
+            let share = said.seconds / cases.len() as f64;
+            Some(Testimony::in_passing(*prover, scripts[place], response, share))
+        };
+        let testimonies: Vec<Testimony> =
+            provers.iter().zip(&all).map(testify).collect::<Option<_>>()?;
+
+        let is_disputed =
+            ["sat", "unsat"].iter().all(|it| testimonies.iter().any(|each| each.says(0, it)));
+        let lacks_proof = |(prover, said): (&&dyn Prover, &Testimony)| {
+            said.says(0, "sat")
+                && !said.holds(0)
+                && prover.add_model_questions(scripts[place], &|_| true).is_some()
+        };
+        if is_disputed || provers.iter().zip(&testimonies).any(lacks_proof) {
             return None;
         }
-        let share = |at: usize| all[at].seconds / cases.len() as f64;
-        let testimonies: Vec<Testimony> = (0..provers.len())
-            .map(|at| Testimony::in_passing(provers[at], answers[at].clone(), share(at)))
-            .collect();
+
         let seconds = testimonies.iter().map(Testimony::seconds).sum();
         Some(Heard { testimonies, seconds, ..Heard::default() })
     });

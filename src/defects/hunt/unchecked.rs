@@ -53,6 +53,7 @@ impl SuspectRow {
             }
             Suspicion::Contradiction if is(Answer::Sat) => Some(FindingKind::SolutionUnsoundness),
             Suspicion::Contradiction => Some(FindingKind::RefutationUnsoundness),
+            Suspicion::WrongOptimum => Some(FindingKind::WrongOptimum),
             Suspicion::UnseenModel => None,
         }
     }

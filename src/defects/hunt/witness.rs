@@ -5,7 +5,7 @@
 //! what is known, tried in a fixed order up to a bound: a candidate for which none is found is not
 //! accepted, however satisfiable it may be.
 
-use crate::defects::oracle::model::asking_for_model;
+use crate::defects::oracle::model::is_one_plain_query;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::worth::{ModelVerdict, worth};
@@ -55,11 +55,11 @@ impl Witness {
         provers: &[&dyn Prover],
     ) -> Option<Witness> {
         // Assumptions are no assertions, so a model of the latter proves nothing.
-        asking_for_model(script)?;
+        is_one_plain_query(script).then_some(())?;
 
         testimonies.iter().find_map(|testimony| {
             let prover = provers.iter().find(|prover| prover.name() == testimony.solver)?;
-            let given = model::read(&testimony.model, "model", script, prover.dialect()).ok()?;
+            let given = model::read(testimony.model(0), "model", script, prover.dialect()).ok()?;
             Witness::of(script, &given)
         })
     }

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::{Cell, Run, Subject, Verdict, or_cell};
-use crate::defects::oracle::correctness::{FindingKind, Truth};
-use crate::defects::oracle::each_query::{Accusation, AnswerCheck};
+use crate::defects::oracle::correctness::{Finding, FindingKind, Truth};
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::model::as_judged;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::spread;
@@ -23,10 +23,10 @@ pub(super) fn runs(subject: &Subject, check: AnswerCheck<'_>) -> Option<Vec<Run>
     let heard: Vec<Result<Testimony, Cell>> =
         check.provers.iter().map(ask).collect::<Option<_>>()?;
     let testimonies: Vec<Testimony> = heard.iter().flatten().cloned().collect();
-    let accusations = or_cell(|| check.accusations(&script, subject.truth(), &testimonies))?;
-    let run = |each: &Result<Testimony, Cell>| match (each, &accusations) {
-        (Ok(testimony), Ok((accusations, _))) => {
-            judged(testimony, script.queries().count(), accusations, check.limit)
+    let findings = or_cell(|| check.accuse(&script, subject.truth(), &testimonies, &mut 0.0))?;
+    let run = |each: &Result<Testimony, Cell>| match (each, &findings) {
+        (Ok(testimony), Ok(findings)) => {
+            judged(testimony, script.queries().count(), findings, check.limit)
         }
         (Err(cell), _) | (_, Err(cell)) => cell.clone().into(),
     };
@@ -60,29 +60,23 @@ impl Subject {
 }
 
 /// A solver's run on so many queries, and what is said against it.
-fn judged(
-    testimony: &Testimony,
-    queries: usize,
-    accusations: &[Accusation],
-    limit: Duration,
-) -> Run {
+fn judged(testimony: &Testimony, queries: usize, findings: &[Finding], limit: Duration) -> Run {
     let answers =
         spread(queries, testimony.answers.iter().map(String::as_str), &testimony.timed.answer);
     let mut run = Run::of(&testimony.timed, &answers, limit);
-    let is_against_it = |it: &&Accusation| {
-        it.finding.kind.is_wrong() && it.finding.solvers.contains(&testimony.solver)
-    };
+    let is_against_it =
+        |it: &&Finding| it.kind.is_wrong() && it.solvers.contains(&testimony.solver);
     // The first one about a query stands.
-    for Accusation { finding, query, .. } in accusations.iter().filter(is_against_it).rev() {
+    for finding in findings.iter().filter(is_against_it).rev() {
         let (verdict, answer) = match finding.kind {
             FindingKind::Crash => (Verdict::Fails, Answer::Crash(String::new())),
             FindingKind::InvalidModel => (Verdict::Wrong, Answer::InvalidModel(String::new())),
             FindingKind::RefutationUnsoundness => (Verdict::Wrong, Answer::Unsat),
             _ => (Verdict::Wrong, Answer::Sat),
         };
-        let query = query
-            .or_else(|| run.cells.iter().position(|cell| cell.result == answer.name()))
-            .unwrap_or(0);
+        let crashed = run.cells.iter().position(|cell| cell.verdict == Verdict::Fails);
+        let query = crashed.filter(|_| verdict == Verdict::Fails).unwrap_or(finding.query());
+        let query = query.min(run.cells.len() - 1);
         run.cells[query] = Cell {
             verdict,
             result: answer.name(),

@@ -81,7 +81,9 @@ pub(crate) fn has_open_answer(script: &Script) -> bool {
 /// own way. We do not know what each option does.
 pub(crate) fn is_beyond_judgement(script: &Script) -> bool {
     Need::all_of(script).iter().any(|need| matches!(need, Need::Option(_)))
-        || Caveat::all_of(script).iter().any(|it| !matches!(it, Caveat::Partial(_)))
+        || Caveat::all_of(script)
+            .iter()
+            .any(|it| !matches!(it, Caveat::Partial(_) | Caveat::Objective))
 }
 
 /// Whether it is a literal other than 0, or the negation of one.

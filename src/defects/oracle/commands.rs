@@ -4,6 +4,8 @@ use std::borrow::Cow;
 
 use msf_smt::smtlib::script::{Command, Script};
 
+pub(super) const OPTIMA_QUESTION: &str = "(get-objectives)";
+
 /// Whether a command is no query and changes no answer, but may take a solver long.
 pub(crate) fn computes(command: &Command) -> bool {
     let is_any = |names: &[&str]| names.iter().any(|name| command.is_other(name));
@@ -60,4 +62,26 @@ pub(crate) fn with_only<'a>(script: &'a Script, kept: &[usize]) -> Cow<'a, Scrip
     let mut places = 0..;
     script.commands.retain(|_| places.next().is_some_and(|it| dropped.binary_search(&it).is_err()));
     Cow::Owned(script)
+}
+
+/// For each query, whether an objective or a soft assertion is in force.
+pub(crate) fn list_optimising(script: &Script) -> Vec<bool> {
+    let mut level = 0_u64;
+    let mut of_oldest = None;
+    let mut optimising = Vec::new();
+
+    for command in &script.commands {
+        match command {
+            Command::Push(count) => level += u64::from(*count),
+            Command::Pop(count) => {
+                level = level.saturating_sub(u64::from(*count));
+                of_oldest = of_oldest.filter(|&it| it <= level);
+            }
+            _ if command.is_other("reset") => (level, of_oldest) = (0, None),
+            _ if command.is_optimised() => of_oldest = of_oldest.or(Some(level)),
+            _ if command.is_query() => optimising.push(of_oldest.is_some()),
+            _ => {}
+        }
+    }
+    optimising
 }

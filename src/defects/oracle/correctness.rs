@@ -9,7 +9,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::queries::to_query;
+use super::queries::{query_in, to_query};
 use super::testimony::{CrashOn, Testimony};
 use super::worth::ModelVerdict;
 use msf_solvers::solver::answer::Answer;
@@ -46,6 +46,8 @@ pub(crate) enum FindingKind {
     Incompleteness,
     /// An error during solving, on a user's script that another solver answers.
     Error,
+    /// An optimum that a model beats, or that no model reaches.
+    WrongOptimum,
 }
 
 impl FindingKind {
@@ -59,6 +61,7 @@ impl FindingKind {
             FindingKind::Disagreement => "disagreement",
             FindingKind::Incompleteness => "incompleteness",
             FindingKind::Error => "error",
+            FindingKind::WrongOptimum => "wrong-optimum",
         }
     }
 
@@ -129,6 +132,11 @@ impl Finding {
     /// The solvers that it is about, without their options, each once.
     pub(crate) fn programs(&self) -> Vec<String> {
         programs(&self.solvers)
+    }
+
+    /// The query that it is about.
+    pub(crate) fn query(&self) -> usize {
+        query_in(&self.because)
     }
 
     /// The first line of the evidence: of a crash, its message.
@@ -209,26 +217,90 @@ const LIMITS: [&str; 5] = ["limit", "resource", "cancel", "interrupt", "max-conf
 /// Accuses the solvers that are wrong about a script of this logic.
 pub(crate) fn judge(truth: Truth, logic: Option<&str>, testimonies: &[Testimony]) -> Vec<Finding> {
     let mut findings = Vec::new();
-    let proof = proof_of_sat(truth, testimonies);
+    let evidence = Evidence { truth, all: testimonies };
     for testimony in testimonies {
         findings.extend(crash(testimony));
-        findings.extend(proof.as_ref().and_then(|proof| wrong_unsat(testimony, proof)));
-        findings.extend(wrong_model(testimony, testimonies, proof.is_some()));
+        findings.extend(evidence.find_wrong_unsat(testimony));
+        findings.extend(evidence.find_wrong_model(testimony));
         findings.extend(incomplete(testimony, logic));
     }
-    if proof.is_none() {
-        findings.extend(disagreement(testimonies));
-    }
+    findings.extend(disagreement(evidence));
     findings
 }
 
-/// Why the script is satisfiable.
-fn proof_of_sat(truth: Truth, testimonies: &[Testimony]) -> Option<String> {
-    if truth == Truth::Satisfied {
-        return Some("the assignment that comes with it satisfies every assertion".to_owned());
+/// All that is known about the queries of one script.
+#[derive(Clone, Copy)]
+struct Evidence<'a> {
+    truth: Truth,
+    all: &'a [Testimony],
+}
+
+impl Evidence<'_> {
+    fn is_satisfiable(self, query: usize) -> bool {
+        self.truth == Truth::Satisfied || self.all.iter().any(|it| it.holds(query))
     }
-    let holder = testimonies.iter().find(|each| each.verdict == ModelVerdict::Satisfies)?;
-    Some(format!("{}'s model satisfies every assertion", holder.solver))
+
+    /// A solver that has stopped early has fewer answers than the script has queries.
+    fn name_query(self, query: usize) -> String {
+        to_query(query, self.all.iter().map(|it| it.answers.len()).fold(query + 1, usize::max))
+    }
+
+    fn find_wrong_unsat(self, testimony: &Testimony) -> Option<Finding> {
+        let is_wrong =
+            |&query: &usize| testimony.says(query, "unsat") && self.is_satisfiable(query);
+        let query = (0..testimony.answers.len()).find(is_wrong)?;
+        let place = self.name_query(query);
+
+        let holder =
+            self.all.iter().find(|it| it.holds(query)).filter(|_| self.truth == Truth::Unknown);
+        let (proof, model) = match holder {
+            None => ("the assignment that comes with it satisfies every assertion".to_owned(), ""),
+            // The report of a single query has the model as its assignment.
+            Some(it) if place.is_empty() => {
+                (format!("{}'s model satisfies every assertion", it.solver), "")
+            }
+            Some(it) => (
+                format!("{}'s model satisfies every assertion in force", it.solver),
+                it.model(query),
+            ),
+        };
+
+        let does = format!("answers unsat{place}, but {proof}");
+        let evidence = model.lines().map(str::to_owned).collect();
+        Some(Finding::new(FindingKind::RefutationUnsoundness, &testimony.solver, &does, evidence))
+    }
+
+    /// A wrong model that another solver's `unsat` opposes comes before the others.
+    fn find_wrong_model(self, testimony: &Testimony) -> Option<Finding> {
+        let find_opponent = |query| {
+            self.all
+                .iter()
+                .find(|it| it.says(query, "unsat"))
+                .filter(|_| !self.is_satisfiable(query))
+        };
+        let wrong = testimony.list_wrong_models();
+        let query = *wrong.iter().find(|&&it| find_opponent(it).is_some()).or(wrong.first())?;
+
+        let mut evidence = match testimony.find_model(query).map(|it| &it.verdict) {
+            Some(ModelVerdict::Refuted(lines)) => lines.clone(),
+            _ => Vec::new(),
+        };
+        let own = testimony.own_refutation().filter(|_| testimony.refuted_query == query);
+        evidence.extend(own.map(|it| format!("its own check: {it}")));
+
+        let does = format!("answers sat{} with a model that does not hold", self.name_query(query));
+        let Some(other) = find_opponent(query) else {
+            return Some(Finding::new(
+                FindingKind::InvalidModel,
+                &testimony.solver,
+                &does,
+                evidence,
+            ));
+        };
+
+        let does = format!("{does}, and {} answers unsat", other.solver);
+        Some(Finding::new(FindingKind::SolutionUnsoundness, &testimony.solver, &does, evidence))
+    }
 }
 
 fn crash(testimony: &Testimony) -> Option<Finding> {
@@ -245,34 +317,6 @@ fn crash(testimony: &Testimony) -> Option<Finding> {
         .map(str::to_owned)
         .collect();
     Some(Finding::new(FindingKind::Crash, &testimony.solver, when, evidence))
-}
-
-fn wrong_unsat(testimony: &Testimony, proof: &str) -> Option<Finding> {
-    let question = testimony.answers.iter().position(|answer| answer == "unsat")?;
-    let place = to_query(question, testimony.answers.len());
-    let does = format!("answers unsat{place}, but {proof}");
-    Some(Finding::new(FindingKind::RefutationUnsoundness, &testimony.solver, &does, Vec::new()))
-}
-
-fn wrong_model(testimony: &Testimony, all: &[Testimony], satisfiable: bool) -> Option<Finding> {
-    if !testimony.model_is_wrong() {
-        return None;
-    }
-
-    let mut evidence = match &testimony.verdict {
-        ModelVerdict::Refuted(lines) => lines.clone(),
-        _ => Vec::new(),
-    };
-    evidence.extend(testimony.own_refutation().map(|it| format!("its own check: {it}")));
-
-    let does = "answers sat with a model that does not hold";
-    let opposed = all.iter().find(|it| !satisfiable && it.answers.iter().any(|it| it == "unsat"));
-    let Some(other) = opposed else {
-        return Some(Finding::new(FindingKind::InvalidModel, &testimony.solver, does, evidence));
-    };
-
-    let does = format!("{does}, and {} answers unsat", other.solver);
-    Some(Finding::new(FindingKind::SolutionUnsoundness, &testimony.solver, &does, evidence))
 }
 
 fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
@@ -299,11 +343,13 @@ fn incomplete(testimony: &Testimony, logic: Option<&str>) -> Option<Finding> {
 
 /// Solvers that contradict each other although nothing speaks against the models of those that say
 /// `sat`.
-fn disagreement(testimonies: &[Testimony]) -> Option<Finding> {
+fn disagreement(evidence: Evidence<'_>) -> Option<Finding> {
+    let testimonies = evidence.all;
     let questions = testimonies.iter().map(|each| each.answers.len()).max()?;
-    for question in 0..questions {
+    for question in (0..questions).filter(|&it| !evidence.is_satisfiable(it)) {
         let saying = |answer: &str| -> Vec<String> {
-            let counts = |it: &&Testimony| it.says(question, answer) && !it.model_is_wrong();
+            let counts =
+                |it: &&Testimony| it.says(question, answer) && !it.has_wrong_model(question);
             testimonies.iter().filter(counts).map(|it| it.solver.clone()).collect()
         };
         let (sat, unsat) = (saying("sat"), saying("unsat"));

@@ -1,17 +1,18 @@
-//! Who is wrong, query by query. An incremental script or a tactic yields no model, so a doubtful
-//! query is asked again by itself, without the script's options and tactics.
+//! Who is wrong, query by query. The models of the testimonies decide most. A doubtful `unsat` is
+//! asked again by itself, without the script's options and tactics, and each optimum is tested.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::OracleError;
 use super::caveats::Caveat;
 use super::correctness::{Finding, FindingKind, Truth, judge};
-use super::model::{asking_for_model, lists_optima, negate_under, without_own_options};
+use super::model::{is_one_plain_query, lists_optima, negate_under, without_own_options};
 use super::prover::{Prover, Question};
 use super::queries::{plain_query, to_query};
 use super::testimony::Testimony;
 use super::verification::are_independent;
-use super::worth::ModelVerdict;
+use super::wrong_optima::OptimumCheck;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
@@ -19,15 +20,6 @@ use msf_support::order::Order;
 
 /// Queries of one script that are asked again. Contradictions come first.
 pub(crate) const MOST_ASKED_AGAIN: usize = 8;
-
-/// A finding, and what it is about.
-pub(crate) struct Accusation {
-    pub(crate) finding: Finding,
-    /// The query, where it was asked again.
-    pub(crate) query: Option<usize>,
-    /// The query by itself and what all say of it, if the finding's evidence is about that script.
-    pub(crate) alone: Option<(Script, Vec<Testimony>)>,
-}
 
 /// Who is asked, and with how much CPU time for each run.
 #[derive(Clone, Copy, Debug)]
@@ -37,7 +29,7 @@ pub(crate) struct AnswerCheck<'a> {
     pub(crate) interrupt: &'a Interrupt,
 }
 
-impl AnswerCheck<'_> {
+impl<'a> AnswerCheck<'a> {
     pub(crate) fn testimonies(self, script: &Script) -> Result<Vec<Testimony>, OracleError> {
         self.provers
             .iter()
@@ -45,75 +37,86 @@ impl AnswerCheck<'_> {
             .collect()
     }
 
-    /// Who is wrong in these testimonies, and the CPU seconds of the further runs.
-    pub(crate) fn accusations(
+    /// The check of one solver's optima, in which all others look for models too.
+    pub(crate) fn of_optima(self, solver: &'a dyn Prover) -> OptimumCheck<'a> {
+        OptimumCheck { solver, others: self.provers, limit: self.limit, interrupt: self.interrupt }
+    }
+
+    /// Who is wrong in these testimonies. The CPU seconds of further runs are added to `seconds`.
+    pub(crate) fn accuse(
         self,
         script: &Script,
         truth: Truth,
         said: &[Testimony],
-    ) -> Result<(Vec<Accusation>, f64), OracleError> {
-        let findings = judge(truth, script.logic().as_ref().map(|logic| logic.as_str()), said);
+        seconds: &mut f64,
+    ) -> Result<Vec<Finding>, OracleError> {
+        let mut findings = judge(truth, script.logic().as_ref().map(|logic| logic.as_str()), said);
+        let caveats = Caveat::all_of(script);
+        let has_recursion = caveats.iter().any(|it| matches!(it, Caveat::Recursion(_)));
+
+        if has_recursion || self.may_differ(script, &caveats, &findings) {
+            findings.retain(|it| it.kind == FindingKind::Crash || it.kind.is_about_model());
+        } else if truth == Truth::Unknown {
+            let proven = self.seek_further_proofs(script, said, seconds)?;
+            let is_settled = |it: &Finding| proven.iter().any(|proof| proof.query() == it.query());
+            findings.retain(|it| it.kind != FindingKind::Disagreement || !is_settled(it));
+            findings.splice(0..0, proven);
+        }
+
+        for testimony in said.iter().filter(|_| !has_recursion) {
+            let Some(prover) = self.find_prover(testimony) else { continue };
+            let wrong = self.of_optima(prover).find_wrong(script, &testimony.optima, seconds)?;
+            findings.extend(wrong.map(|(_, finding)| finding));
+        }
+        Ok(findings)
+    }
+
+    fn find_prover(self, testimony: &Testimony) -> Option<&'a dyn Prover> {
+        self.provers.iter().copied().find(|it| it.name() == testimony.solver)
+    }
+
+    /// Whether `sat` and `unsat` may both be right. Solvers that list optima end at different
+    /// queries, and those of other authors may define an extension otherwise.
+    fn may_differ(self, script: &Script, caveats: &BTreeSet<Caveat>, findings: &[Finding]) -> bool {
         let mixes_families = self.provers.iter().any(|it| it.family() != self.provers[0].family());
-        let excuses = |caveat: &Caveat| match caveat {
-            Caveat::Recursion(_) | Caveat::Objective => true,
-            // Solvers by other authors may define it otherwise.
-            Caveat::Extension(_) => {
-                mixes_families
-                    && findings
-                        .iter()
-                        .all(|it| matches!(it.kind, FindingKind::Crash | FindingKind::Disagreement))
+        let has_extension = caveats.iter().any(|it| matches!(it, Caveat::Extension(_)));
+        let has_proof = findings
+            .iter()
+            .any(|it| !matches!(it.kind, FindingKind::Crash | FindingKind::Disagreement));
+
+        (has_extension && mixes_families && !has_proof)
+            || self.provers.iter().any(|it| lists_optima(script, it.name()))
+    }
+
+    /// The wrong `unsat` answers that no model of the testimonies proves by our evaluator.
+    fn seek_further_proofs(
+        self,
+        script: &Script,
+        said: &[Testimony],
+        seconds: &mut f64,
+    ) -> Result<Vec<Finding>, OracleError> {
+        let mut findings = Vec::<Finding>::new();
+        for query in doubtful(script, said) {
+            let again = self.testimonies(&plain_query(script, query))?;
+            *seconds += again.iter().map(Testimony::seconds).sum::<f64>();
+            let Some(holder) = again.iter().find(|it| it.holds(0)) else { continue };
+
+            let why = format!(
+                "a model satisfies every assertion in force; {} finds that model when it is \
+                 asked this query alone",
+                holder.solver
+            );
+            let wrong = said.iter().filter(|it| it.says(query, "unsat"));
+            findings.extend(wrong.map(|it| wrong_unsat(script, it, query, &why, holder.model(0))));
+        }
+
+        let is_open = |&query: &usize| is_disputed(said, query) && !is_decided(said, query);
+        match (0..script.queries().count()).find(is_open) {
+            Some(query) if findings.is_empty() => {
+                self.accuse_by_checked_model(script, said, query, seconds)
             }
-            Caveat::Partial(_) => false,
-        };
-        let of_script = |finding| Accusation { finding, query: None, alone: None };
-        if Caveat::all_of(script).iter().any(excuses) {
-            let crashes = findings.into_iter().filter(|finding| finding.kind == FindingKind::Crash);
-            return Ok((crashes.map(of_script).collect(), 0.0));
+            _ => Ok(findings),
         }
-        let is_proved = truth == Truth::Satisfied
-            || said.iter().any(|it| it.verdict == ModelVerdict::Satisfies);
-        let (mut all, mut seconds) = (Vec::<Accusation>::new(), 0.0);
-        // A query by itself has no earlier optima, so it would ask something else.
-        let is_listing = self.provers.iter().any(|it| lists_optima(script, it.name()));
-        for query in if is_proved || is_listing { Vec::new() } else { doubtful(script, said) } {
-            let single = plain_query(script, query);
-            let again = self.testimonies(&single)?;
-            seconds += again.iter().map(Testimony::seconds).sum::<f64>();
-            let saying = |answer| said.iter().filter(move |it| it.says(query, answer));
-            if let Some(proof) = again.iter().find(|it| it.verdict == ModelVerdict::Satisfies) {
-                let place = to_query(query, script.queries().count());
-                let why = format!(
-                    "a model satisfies every assertion in force; {} finds that model when it is \
-                     asked this query alone",
-                    proof.solver
-                );
-                let accuse = |it: &Testimony| wrong_unsat(&it.solver, query, &place, &why, proof);
-                all.extend(saying("unsat").map(accuse));
-            } else if asking_for_model(script).is_none() {
-                let is_wrong_sat = |it: &Finding| {
-                    it.kind == FindingKind::SolutionUnsoundness
-                        && saying("sat").any(|sat| it.solvers.contains(&sat.solver))
-                };
-                for finding in judge(Truth::Unknown, None, &again).into_iter().filter(is_wrong_sat)
-                {
-                    all.push(Accusation {
-                        finding,
-                        query: Some(query),
-                        alone: Some((single.clone(), again.clone())),
-                    });
-                }
-            }
-        }
-        if !is_proved && all.is_empty() && is_disputed(said, 0) {
-            all.extend(self.accuse_by_checked_model(script, said, &mut seconds)?);
-        }
-        let first_disputed = (0..script.queries().count()).find(|&query| is_disputed(said, query));
-        let is_settled = all.iter().any(|it| it.query == first_disputed);
-        let open = findings
-            .into_iter()
-            .filter(|finding| !(is_settled && finding.kind == FindingKind::Disagreement));
-        all.extend(open.map(of_script));
-        Ok((all, seconds))
     }
 
     /// Our evaluator decides few quantifiers, so the other solvers check such a model. It holds if
@@ -122,12 +125,16 @@ impl AnswerCheck<'_> {
         self,
         script: &Script,
         said: &[Testimony],
+        query: usize,
         seconds: &mut f64,
-    ) -> Result<Vec<Accusation>, OracleError> {
-        let is_open = |it: &Testimony| !it.model.is_empty() && !it.model_is_wrong();
-        let holder = self.provers.iter().zip(said).find(|(_, it)| is_open(it));
-        let Some((prover, holder)) = holder else { return Ok(Vec::new()) };
-        let Some(negated) = negate_under(&holder.model, script, prover.dialect()) else {
+    ) -> Result<Vec<Finding>, OracleError> {
+        let holder = said.iter().find(|it| !it.model(query).is_empty());
+        let Some((holder, prover)) = holder.and_then(|it| Some((it, self.find_prover(it)?))) else {
+            return Ok(Vec::new());
+        };
+        let model = holder.model(query);
+        let Some(negated) = negate_under(model, &plain_query(script, query), prover.dialect())
+        else {
             return Ok(Vec::new());
         };
 
@@ -145,30 +152,33 @@ impl AnswerCheck<'_> {
         // A release of the holder may share its mistake, so that counts only against itself.
         let accuse = |wrong: &Testimony| {
             let counts =
-                |it: &&&dyn Prover| are_independent(**it, *prover) || it.name() == wrong.solver;
+                |it: &&&dyn Prover| are_independent(**it, prover) || it.name() == wrong.solver;
             let proof = format!(
                 "{}'s model satisfies every assertion, as {} confirms",
                 holder.solver,
                 checkers.iter().find(counts)?.name()
             );
-            Some(wrong_unsat(&wrong.solver, 0, "", &proof, holder))
+            Some(wrong_unsat(script, wrong, query, &proof, model))
         };
-        Ok(said.iter().filter(|it| it.says(0, "unsat")).filter_map(accuse).collect())
+        Ok(said.iter().filter(|it| it.says(query, "unsat")).filter_map(accuse).collect())
     }
 }
 
-/// `place` names the query, and `holder` has the model.
 fn wrong_unsat(
-    solver: &str,
+    script: &Script,
+    wrong: &Testimony,
     query: usize,
-    place: &str,
     why: &str,
-    holder: &Testimony,
-) -> Accusation {
-    let does = format!("answers unsat{place}, but {why}");
-    let evidence = holder.model.lines().map(str::to_owned).collect();
-    let finding = Finding::new(FindingKind::RefutationUnsoundness, solver, &does, evidence);
-    Accusation { finding, query: Some(query), alone: None }
+    model: &str,
+) -> Finding {
+    let does = format!("answers unsat{}, but {why}", to_query(query, script.queries().count()));
+    let evidence = model.lines().map(str::to_owned).collect();
+    Finding::new(FindingKind::RefutationUnsoundness, &wrong.solver, &does, evidence)
+}
+
+/// Whether a model of the query holds, or shows that its solver is wrong.
+fn is_decided(said: &[Testimony], query: usize) -> bool {
+    said.iter().any(|it| it.holds(query) || it.has_wrong_model(query))
 }
 
 fn is_disputed(said: &[Testimony], query: usize) -> bool {
@@ -180,8 +190,9 @@ fn is_disputed(said: &[Testimony], query: usize) -> bool {
 fn doubtful(script: &Script, said: &[Testimony]) -> Vec<usize> {
     let anybody = |query, answer| said.iter().any(|it| it.says(query, answer));
     let places: Vec<usize> = script.queries().collect();
-    let mut queries: Vec<usize> =
-        (0..places.len()).filter(|&query| anybody(query, "unsat")).collect();
+    let mut queries: Vec<usize> = (0..places.len())
+        .filter(|&query| anybody(query, "unsat") && !is_decided(said, query))
+        .collect();
     if queries.is_empty() {
         return queries;
     }
@@ -194,9 +205,8 @@ fn doubtful(script: &Script, said: &[Testimony]) -> Vec<usize> {
             || next.is_some_and(|&next| !script.commands[places[query]..next].iter().any(forgets))
     };
     let has_options = without_own_options(script).is_some();
-    queries.retain(|&query| {
-        has_options || (is_contradicted(query) && asking_for_model(script).is_none())
-    });
+    let is_alone = is_one_plain_query(script);
+    queries.retain(|&query| has_options || (is_contradicted(query) && !is_alone));
     queries.order_by_key(|&query| {
         (!is_contradicted(query), !script.commands[places[query]].has_tactic())
     });

@@ -1,9 +1,9 @@
 //! What a script asks: its questions alone, its question for a model, and a reference's model as a
 //! script of its own, in which the values that it gives are asserted.
 
-use super::commands::{blocks_models, computes};
+use super::commands::{OPTIMA_QUESTION, blocks_models, computes, list_optimising};
 use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::smtlib::expression::expression_length;
+use msf_smt::smtlib::expression::children;
 use msf_smt::smtlib::parser::{self, ParseOptions};
 use msf_smt::smtlib::printer::print_term;
 use msf_smt::smtlib::script::{Command, Script};
@@ -260,34 +260,50 @@ pub(crate) fn remove_options_of_meaning(script: &mut Script) {
     });
 }
 
-/// The script that asks for a model at its end, as SMT-LIB has it; `None` as [`asking_as`].
-pub(crate) fn asking_for_model(script: &Script) -> Option<Script> {
-    asking_as(script, &ModelQuestion::default())
+/// Whether the script asks at most once, and then about all its assertions and nothing else.
+pub(crate) fn is_one_plain_query(script: &Script) -> bool {
+    let assumes = |command: &Command| matches!(command, Command::CheckSatAssuming(_));
+    !script.is_incremental()
+        && !resets(script)
+        && !has_unknown_meaning(script)
+        && !script.commands.iter().any(assumes)
 }
 
-/// The script that asks for a model at its end, as a solver is asked; `None` if it asks more than
-/// one question, or forgets assertions, or the solver prints no model. The script's own options
+/// The script that asks for the model and the optima after some of its queries, as a solver is
+/// asked. `None` if the solver prints no model, or a model says nothing. The script's own options
 /// stay.
-pub(crate) fn asking_as(script: &Script, how: &ModelQuestion) -> Option<Script> {
-    let assumes = |command: &Command| matches!(command, Command::CheckSatAssuming(_));
-    if !how.can_be_asked()
-        || script.is_incremental()
-        || resets(script)
-        || has_unknown_meaning(script)
-        || script.commands.iter().any(assumes)
-    {
+pub(crate) fn ask_for_models(
+    script: &Script,
+    how: &ModelQuestion,
+    is_asked: &dyn Fn(usize) -> bool,
+) -> Option<Script> {
+    if !how.can_be_asked() || script.commands.iter().any(Command::is_unknown) {
         return None;
     }
+
     let mut asking = script.clone();
-    let question =
-        script.queries().next().map_or(Command::CheckSat, |it| script.commands[it].clone());
-    asking.commands.retain(|command| !command.is_query());
     remove_printing(&mut asking);
-    if !how.option.is_empty() {
-        asking.commands.insert(0, Command::Other(Symbol::new(&how.option)));
+    if asking.queries().next().is_none() {
+        asking.commands.push(Command::CheckSat);
     }
-    asking.commands.extend([question, Command::Other(Symbol::new(&how.command))]);
-    Some(asking)
+
+    let other = |text: &str| Command::Other(Symbol::new(text));
+    let option = (!how.option.is_empty()).then(|| other(&how.option));
+    let mut queries = list_optimising(&asking).into_iter().enumerate();
+    let mut commands = Vec::from_iter(option.clone());
+
+    for command in asking.commands {
+        let query = command.is_query().then(|| queries.next()).flatten();
+        let forgets_options = command.is_other("reset") && !command.is_other("reset-assertions");
+        commands.push(command);
+
+        commands.extend(option.clone().filter(|_| forgets_options));
+        if let Some((_, is_optimising)) = query.filter(|&(number, _)| is_asked(number)) {
+            commands.extend(is_optimising.then(|| other(OPTIMA_QUESTION)));
+            commands.push(other(&how.command));
+        }
+    }
+    Some(Script { commands, terms: asking.terms })
 }
 
 /// The script with one `check-sat`, at its end, and without commands that ask for or end anything.
@@ -358,20 +374,6 @@ impl Model {
     }
 }
 
-/// The texts of the children of the list that `text` begins with; `None` if it begins with none, or
-/// it does not end.
-pub(crate) fn children(text: &str) -> Option<Vec<&str>> {
-    let inside = text.strip_prefix('(')?;
-    let mut rest = inside.trim_start();
-    let mut found = Vec::new();
-    while !rest.starts_with(')') {
-        let length = expression_length(rest)?;
-        found.push(&rest[..length]);
-        rest = rest[length..].trim_start();
-    }
-    Some(found)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -388,12 +390,16 @@ mod tests {
         Script::read_as(text, Dialect::SmtLib26)
     }
 
+    fn ask_after_all(script: &Script) -> Option<Script> {
+        ask_for_models(script, &ModelQuestion::default(), &|_| true)
+    }
+
     #[test]
     fn a_model_is_asked_for_as_the_solver_has_it_and_own_options_stay() {
         let own = "(set-option :produce-models false)(set-option :rewriter.flat false)\
                    (declare-const p Bool)(assert p)(check-sat-using smt)\
                    (get-model)(echo \"sat\")(exit)";
-        insta::assert_snapshot!(asking_for_model(&script(own)).expect("one question").print(), @r"
+        insta::assert_snapshot!(ask_after_all(&script(own)).expect("a question").print(), @r"
         (set-option :produce-models true)
         (set-option :rewriter.flat false)
         (declare-fun p () Bool)
@@ -402,9 +408,26 @@ mod tests {
         (get-model)
         ");
         let none = ModelQuestion { command: String::new(), ..ModelQuestion::default() };
-        assert_eq!(asking_as(&script(own), &none).map(|asking| asking.print()), None);
-        let twice = "(declare-const p Bool)(assert p)(check-sat-using smt)(check-sat)";
-        assert!(asking_for_model(&script(twice)).is_none(), "two questions have two models");
+        assert_eq!(ask_for_models(&script(own), &none, &|_| true), None);
+    }
+
+    #[test]
+    fn a_model_is_asked_for_with_the_earlier_queries_in_place() {
+        let log = "(check-sat)(reset)(declare-const x Int)(push 1)(maximize x)(check-sat)(pop 1)";
+        let asking = ask_for_models(&script(log), &ModelQuestion::default(), &|it| it == 1);
+        insta::assert_snapshot!(asking.expect("a question").print(), @r"
+        (set-option :produce-models true)
+        (check-sat)
+        (reset)
+        (set-option :produce-models true)
+        (declare-fun x () Int)
+        (push 1)
+        (maximize x)
+        (check-sat)
+        (get-objectives)
+        (get-model)
+        (pop 1)
+        ");
     }
 
     #[test]
@@ -464,11 +487,11 @@ mod tests {
     }
 
     #[test]
-    fn a_script_that_forgets_is_not_asked_for_a_model_and_a_single_question_comes_last() {
+    fn a_script_that_forgets_is_no_plain_query_and_a_single_question_comes_last() {
         let forgets = "(set-option :global-declarations true)(declare-const x Int)\
                        (assert (> x 0))(reset-assertions)(assert (< x 0))(check-sat)";
         let forgets = questions_only(&script(forgets));
-        assert!(asking_for_model(&forgets).is_none());
+        assert!(!is_one_plain_query(&forgets));
         assert_eq!(forgets.commands.len(), 6, "the option decides what is forgotten");
         let early = questions_only(&script(
             "(declare-const x Int)(assert (> x 0))(check-sat)(assert (< x 0))",

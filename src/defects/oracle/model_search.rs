@@ -9,7 +9,7 @@ use std::time::Duration;
 use nix::time::{ClockId, clock_gettime};
 
 use super::OracleError;
-use super::model::asking_for_model;
+use super::model::is_one_plain_query;
 use super::prover::{Prover, Question, Reply};
 use msf_smt::operator::storm::assignment::Assignments;
 use msf_smt::semantics::evaluate::{Evaluator, Limits};
@@ -57,7 +57,7 @@ pub(crate) fn answer(script: &Script, is_over: &dyn Fn() -> bool) -> (Answer, St
 
 fn model_of(script: &Script, is_over: &dyn Fn() -> bool) -> Option<Interpretation> {
     // With several questions, or with assumptions, a model of all assertions answers nothing.
-    asking_for_model(script)?;
+    is_one_plain_query(script).then_some(())?;
     // A reader could not check a list of values.
     if script.declarations().any(|declared| !declared.parameters.is_empty()) {
         return None;

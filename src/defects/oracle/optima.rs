@@ -4,21 +4,18 @@ use std::cmp::Ordering;
 
 use num_bigint::BigInt;
 use num_rational::BigRational;
-use num_traits::{Signed, Zero};
+use num_traits::Zero;
 use serde::{Deserialize, Serialize};
 
-use super::commands::with_only;
-use super::model::children;
-use super::queries::plain_query;
+use super::commands::{OPTIMA_QUESTION, list_optimising};
+use super::responses::split_output;
 use crate::defects::excerpts::MOST_IN_LINE;
-use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::smtlib::parser::{ParseOptions, parse};
+use msf_smt::smtlib::expression::children;
 use msf_smt::smtlib::script::{Command, Script};
 use msf_smt::smtlib::symbol::Symbol;
 use msf_solvers::solver::answer::Answer;
 use msf_support::text::shortened;
 
-const QUESTION: &str = "get-objectives";
 const PRIORITY: &str = "opt.priority";
 const INFINITY: &str = "oo";
 const EPSILON: &str = "epsilon";
@@ -41,21 +38,19 @@ impl Optimum {
         !self.value.ends_with(INFINITY) && !self.value.ends_with(EPSILON)
     }
 
-    /// Its finite part as a term.
-    fn print_number(&self) -> Option<String> {
-        let number: BigRational = self.value.split(' ').next()?.parse().ok()?;
-        let size = if number.is_integer() {
-            number.numer().abs().to_string()
-        } else {
-            format!("(/ {}.0 {}.0)", number.numer().abs(), number.denom())
-        };
-        Some(if number.is_negative() { format!("(- {size})") } else { size })
+    /// Its finite part, and whether it lies just above or below that. An infinity has none.
+    pub(super) fn split(&self) -> Result<(BigRational, Ordering), Ordering> {
+        let side = |is_above: bool| if is_above { Ordering::Greater } else { Ordering::Less };
+        let (number, rest) = self.value.split_once(' ').unwrap_or((&self.value, ""));
+
+        let number = number.parse().map_err(|_| side(number == INFINITY))?;
+        Ok((number, if rest.is_empty() { Ordering::Equal } else { side(rest.starts_with('+')) }))
     }
 }
 
 /// How several objectives are combined.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Priority {
+pub(super) enum Priority {
     Lexicographic,
     Independent,
     /// Each query gives any one point of the front.
@@ -64,7 +59,7 @@ enum Priority {
 
 impl Priority {
     /// Of a script that changes it, the one under which least can be compared.
-    fn of(script: &Script, command_line: &str) -> Self {
+    pub(super) fn of(script: &Script, command_line: &str) -> Self {
         let list_settings = |commands: &[Command]| -> Vec<&str> {
             let of_command = |command: &Command| match command {
                 Command::Other(text) if command.option_name() == Some(PRIORITY) => {
@@ -89,38 +84,17 @@ impl Priority {
     }
 }
 
-/// For each query, whether an objective or a soft assertion is in force.
-pub(crate) fn list_optimising(script: &Script) -> Vec<bool> {
-    let mut level = 0_u64;
-    let mut of_oldest = None;
-    let mut optimising = Vec::new();
-
-    for command in &script.commands {
-        match command {
-            Command::Push(count) => level += u64::from(*count),
-            Command::Pop(count) => {
-                level = level.saturating_sub(u64::from(*count));
-                of_oldest = of_oldest.filter(|&it| it <= level);
-            }
-            _ if command.is_other("reset") => (level, of_oldest) = (0, None),
-            _ if command.is_optimised() => of_oldest = of_oldest.or(Some(level)),
-            _ if command.is_query() => optimising.push(of_oldest.is_some()),
-            _ => {}
-        }
-    }
-    optimising
-}
-
 /// Makes each query with an objective print its optima.
 pub(crate) fn ask_for_optima(script: &mut Script) {
+    let question = Command::Other(Symbol::new(OPTIMA_QUESTION));
     let mut optimising = list_optimising(script).into_iter();
     let mut rest = std::mem::take(&mut script.commands).into_iter().peekable();
 
     while let Some(command) = rest.next() {
         let is_optimising = command.is_query() && optimising.next() == Some(true);
         script.commands.push(command);
-        if is_optimising && !rest.peek().is_some_and(|it| it.is_other(QUESTION)) {
-            script.commands.push(Command::Other(Symbol::new(&format!("({QUESTION})"))));
+        if is_optimising && rest.peek() != Some(&question) {
+            script.commands.push(question.clone());
         }
     }
 }
@@ -133,19 +107,12 @@ pub(crate) fn read_optima(script: &Script, command_line: &str, output: &str) -> 
     }
     let priority = Priority::of(script, command_line);
 
-    let mut optima = Vec::new();
-    let mut rest = output;
-    let mut queries = 0..;
-    for line in output.split_inclusive('\n') {
-        rest = &rest[line.len()..];
-        if let Some(answer) = Answer::said(line)
-            && let Some(query) = queries.next()
-            && answer == Answer::Sat
-        {
-            optima.extend(read_list(rest.trim_start(), query, priority).unwrap_or_default());
-        }
-    }
-    optima
+    let responses = split_output(output).1.into_iter().enumerate();
+    let satisfied = responses.filter(|(_, it)| it.answer == Answer::Sat);
+    satisfied
+        .filter_map(|(query, it)| read_list(it.text.trim_start(), query, priority))
+        .flatten()
+        .collect()
 }
 
 fn read_list(text: &str, query: usize, priority: Priority) -> Option<Vec<Optimum>> {
@@ -184,46 +151,6 @@ pub(crate) fn list_other_optima<'a>(
         let theirs = &other[other.binary_search_by_key(&key(own), key).ok()?];
         (own.value != theirs.value).then_some([own, theirs])
     })
-}
-
-/// The query whose models are better than the `claimed` one of a solver's optima. `None` for soft
-/// assertions, bit-vectors, and a value that nothing exceeds.
-pub(crate) fn ask_for_better(
-    script: &Script,
-    optima: &[Optimum],
-    claimed: &Optimum,
-) -> Option<Script> {
-    let mut query = plain_query(&with_only(script, &[]), claimed.query);
-    let question = query.commands.pop();
-    let objectives: Vec<Command> = query.commands.extract_if(.., |it| it.is_optimised()).collect();
-    if !objectives.iter().all(Command::is_objective) {
-        return None;
-    }
-
-    let compare = |relation: &str, optimum: &Optimum| {
-        let Command::Other(text) = objectives.get(optimum.place)? else { return None };
-        let term = *children(text.as_str())?.get(1)?;
-        let assertion = format!("(assert ({relation} {term} {}))", optimum.print_number()?);
-        Some(Command::Other(Symbol::new(&assertion)))
-    };
-    if Priority::of(script, "") == Priority::Lexicographic {
-        for earlier in optima.iter().filter(|it| it.query == claimed.query).take(claimed.place) {
-            query.commands.push(compare("=", earlier)?);
-        }
-    }
-
-    let is_maximum = objectives.get(claimed.place)?.is_other("maximize");
-    let relation = match (is_maximum, claimed.is_attained()) {
-        (true, true) => ">",
-        (true, false) => ">=",
-        (false, true) => "<",
-        (false, false) => "<=",
-    };
-    query.commands.push(compare(relation, claimed)?);
-    query.commands.extend(question);
-
-    let text = query.to_text(Dialect::SmtLib26).ok()?;
-    parse(&text, "", &ParseOptions { dialect: Some(Dialect::SmtLib26) }).ok()
 }
 
 /// A sum of multiples of infinity, of 1, and of an infinitesimal.
@@ -346,15 +273,5 @@ mod tests {
 
         assert_eq!(script, around(&format!("{asking}(push 1)(pop 1){asking}")));
         assert_eq!(list_optimising(&script), [false, true, true, false]);
-    }
-
-    #[test]
-    fn a_better_value_keeps_the_earlier_objectives_at_their_optima() {
-        let script = Script::read(&format!("{LOAD}(maximize load)(check-sat)(get-objectives)"));
-        let optima = read_optima(&script, "z3", "sat\n(objectives (a (- 2.5)) (load 1))");
-
-        let better = ask_for_better(&script, &optima, &optima[1]).expect("arithmetic");
-        let bounds = "(assert (= (- load) (- (/ 5.0 2.0))))(assert (> load 1))(check-sat)";
-        assert_eq!(better, Script::read(&LOAD.replace("(minimize (- load))", bounds)));
     }
 }

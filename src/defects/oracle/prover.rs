@@ -10,12 +10,14 @@ use std::time::Duration;
 pub(crate) use installed::InstalledProver;
 use serde::{Deserialize, Serialize};
 
-use super::model::{asking_for_model, without_own_options};
+use super::model::{ask_for_models, without_own_options};
+use super::responses::split_output;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{Interrupt, ProcessError};
+use msf_solvers::solver::profile::ModelQuestion;
 
 /// How the line begins in which Z3 prints the resource units that it has used so far.
 pub(super) const UNITS: &str = "(:rlimit ";
@@ -76,7 +78,7 @@ pub(crate) struct Form {
     /// The script's own options were left away, and `(check-sat)` stood in place of a question with
     /// a tactic.
     pub plain: bool,
-    /// The question for a model stood at the end.
+    /// It was asked for its models.
     pub model: bool,
 }
 
@@ -100,8 +102,8 @@ pub(crate) struct ModelReply {
 /// What came of asking about several scripts in one process.
 #[derive(Clone, Debug)]
 pub(crate) struct Together {
-    /// The answer to each script; none where that is not known.
-    pub answers: Vec<Option<Answer>>,
+    /// The answer to each script, with what was printed after it; none where that is not known.
+    pub answers: Vec<Option<(Answer, String)>>,
     /// CPU seconds of all.
     pub seconds: f64,
 }
@@ -136,8 +138,8 @@ pub(crate) trait Prover: fmt::Debug + Sync {
     /// `Unsupported`.
     fn ask(&self, question: &Question<'_>, interrupt: &Interrupt) -> Result<Reply, OracleError>;
 
-    /// Asks about several scripts in as few processes as the solver can be asked in, without
-    /// models. What is not answered with `sat`, `unsat` or `unknown` has no answer here.
+    /// Asks about several scripts in as few processes as the solver can be asked in, and for
+    /// their models. What is not answered with `sat`, `unsat` or `unknown` has no answer here.
     fn ask_together(
         &self,
         scripts: &[&Script],
@@ -147,13 +149,27 @@ pub(crate) trait Prover: fmt::Debug + Sync {
         one_by_one(self, scripts, limit, interrupt)
     }
 
-    /// The script with the question for a model as the solver is asked for it; `None` if the script
-    /// has several questions, or the solver prints no model.
-    fn asking_for_model(&self, script: &Script) -> Option<Script> {
-        asking_for_model(script)
+    /// The script that asks for the models of these queries, as the solver is asked; `None` if the
+    /// solver prints no model.
+    fn add_model_questions(
+        &self,
+        script: &Script,
+        is_asked: &dyn Fn(usize) -> bool,
+    ) -> Option<Script> {
+        ask_for_models(script, &ModelQuestion::default(), is_asked)
     }
 
-    /// Asks about the script, and for its model, if the script asks one question only. What the
+    /// Asks about a script with such questions.
+    fn print_models(
+        &self,
+        asking: &Script,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Reply, OracleError> {
+        self.ask(&Question::new(asking, limit), interrupt)
+    }
+
+    /// Asks about the script, and for its model, if the script has only one query. What the
     /// solver refuses of that, but not of the script, does not count: the answer stands, and the
     /// output then holds no model.
     fn ask_for_model(
@@ -162,7 +178,7 @@ pub(crate) trait Prover: fmt::Debug + Sync {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<ModelReply, OracleError> {
-        let asking = self.asking_for_model(script);
+        let asking = add_only_model_question(self, script);
         let form = Form { plain: false, model: asking.is_some() };
         let script = asking.as_ref().unwrap_or(script);
         let reply = self.ask(&Question::new(script, limit), interrupt)?;
@@ -220,6 +236,12 @@ pub(crate) trait Prover: fmt::Debug + Sync {
     }
 }
 
+/// `None` for a script with several queries. Its answers come from a run as it is, because building
+/// one model can change the answers after it.
+fn add_only_model_question<P: Prover + ?Sized>(prover: &P, script: &Script) -> Option<Script> {
+    script.queries().nth(1).is_none().then(|| prover.add_model_questions(script, &|_| true))?
+}
+
 /// Asks about each script in a process of its own, as [`Prover::ask_together`] does where it cannot
 /// do better.
 fn one_by_one<P: Prover + ?Sized>(
@@ -230,10 +252,12 @@ fn one_by_one<P: Prover + ?Sized>(
 ) -> Result<Together, OracleError> {
     let mut together = Together { answers: Vec::with_capacity(scripts.len()), seconds: 0.0 };
     for script in scripts {
-        let Reply { timed, .. } = prover.ask(&Question::new(script, limit), interrupt)?;
+        let Reply { timed, output, .. } = prover.ask_for_model(script, limit, interrupt)?.reply;
         together.seconds += timed.cpu_seconds;
         let is_one = matches!(timed.answer, Answer::Sat | Answer::Unsat | Answer::Unknown(_));
-        together.answers.push(is_one.then_some(timed.answer));
+
+        let printed = split_output(&output).1.first().map_or("", |it| it.text);
+        together.answers.push(is_one.then(|| (timed.answer, printed.to_owned())));
     }
     Ok(together)
 }

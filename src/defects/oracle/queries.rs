@@ -86,42 +86,101 @@ pub(crate) fn query_in(sentence: &str) -> usize {
     digits.parse().unwrap_or(1_usize).saturating_sub(1)
 }
 
-/// The positions of the settings, declarations and assertions that are in force at the command at
-/// `end`.
-pub(crate) fn in_force(script: &Script, end: usize) -> Vec<usize> {
-    // Each scoped command has the number of levels that were open. The others outlast all levels.
-    let mut scoped = Vec::<(u64, usize)>::new();
-    let mut lasting = Vec::new();
-    let mut level = 1_u64;
-    let mut is_global = false;
+/// Follows `push`, `pop` and the resets through a script, and knows which commands are in force.
+#[derive(Default)]
+struct Scopes {
+    /// The position of each command that a `pop` removes, after the number of levels that were open.
+    scoped: Vec<(u64, usize)>,
+    /// These outlast all levels.
+    lasting: Vec<usize>,
+    level: u64,
+    is_global: bool,
+}
 
-    for (position, command) in script.commands[..end].iter().enumerate() {
-        is_global = command.sets_global_declarations().unwrap_or(is_global);
+impl Scopes {
+    /// Only a command that `is_kept` wants comes into force.
+    fn follow(&mut self, position: usize, command: &Command, is_kept: fn(&Command) -> bool) {
+        self.is_global = command.sets_global_declarations().unwrap_or(self.is_global);
+        let is_constraint = || matches!(command, Command::Assert(_)) || command.is_optimised();
+
         match command {
-            Command::Push(count) => level += u64::from(*count),
+            Command::Push(count) => self.level += u64::from(*count),
             Command::Pop(count) => {
-                level = level.saturating_sub(u64::from(*count)).max(1);
-                scoped.truncate(scoped.partition_point(|(of, _)| *of <= level));
+                self.level = self.level.saturating_sub(u64::from(*count));
+                self.scoped.truncate(self.scoped.partition_point(|(of, _)| *of <= self.level));
             }
-            _ if command.is_other("reset") => {
-                level = 1;
-                scoped.clear();
-                if !command.is_other("reset-assertions") {
-                    lasting.clear();
-                    is_global = false;
-                }
+            _ if command.is_other("reset-assertions") => {
+                self.level = 0;
+                self.scoped.clear();
             }
-            _ if command.is_query() || states_answer(command) => {}
-            Command::Assert(_) => scoped.push((level, position)),
-            Command::SetLogic(_) => lasting.push(position),
-            _ if is_global || command.is_other("set-") => lasting.push(position),
-            _ => scoped.push((level, position)),
+            _ if command.is_other("reset") => *self = Scopes::default(),
+            _ if command.is_query() || states_answer(command) || !is_kept(command) => {}
+            Command::SetLogic(_) => self.lasting.push(position),
+            _ if command.is_other("set-") || (self.is_global && !is_constraint()) => {
+                self.lasting.push(position);
+            }
+            _ => self.scoped.push((self.level, position)),
         }
     }
 
-    lasting.extend(scoped.into_iter().map(|(_, position)| position));
-    lasting.sort_unstable();
-    lasting
+    fn list_positions(&self) -> Vec<usize> {
+        let scoped = self.scoped.iter().map(|&(_, position)| position);
+        let mut all: Vec<usize> = self.lasting.iter().copied().chain(scoped).collect();
+        all.sort_unstable();
+        all
+    }
+}
+
+/// The positions of the settings, declarations and assertions that are in force at the command at
+/// `end`.
+fn in_force(script: &Script, end: usize) -> Vec<usize> {
+    let mut scopes = Scopes::default();
+    for (position, command) in script.commands[..end].iter().enumerate() {
+        scopes.follow(position, command, |_| true);
+    }
+    scopes.list_positions()
+}
+
+/// What one query asks, without the script's settings.
+pub(crate) struct Formula {
+    pub(crate) query: usize,
+    /// The declarations and assertions in force. The assumptions are its last assertions.
+    pub(crate) script: Script,
+    /// For each of those assertions, the position of its command in the whole script.
+    pub(crate) positions: Vec<usize>,
+}
+
+/// The formulas of the wanted queries. Each costs only as much as is in force there, so a long log
+/// takes linear time.
+pub(crate) fn list_formulas(
+    script: &Script,
+    is_wanted: impl Fn(usize) -> bool,
+) -> impl Iterator<Item = Formula> {
+    let is_of_formula = |it: &Command| {
+        !matches!(it, Command::GetValue(_))
+            && (!matches!(it, Command::Other(_)) || it.is_unknown() || it.is_other("de"))
+    };
+    let mut scopes = Scopes::default();
+    let mut queries = 0..;
+
+    script.commands.iter().enumerate().filter_map(move |(end, command)| {
+        scopes.follow(end, command, is_of_formula);
+        let query = command.is_query().then(|| queries.next())?.filter(|&it| is_wanted(it))?;
+
+        let in_force =
+            scopes.list_positions().into_iter().map(|it| (it, script.commands[it].clone()));
+        let assumptions = command.terms().into_iter().map(|it| (end, Command::Assert(it)));
+
+        let mut formula = Formula { query, script: Script::new(), positions: Vec::new() };
+        for (position, mut command) in in_force.chain(assumptions) {
+            for term in command.terms_mut() {
+                *term = formula.script.terms.import(&script.terms, *term);
+            }
+            formula.positions.extend(matches!(command, Command::Assert(_)).then_some(position));
+            formula.script.commands.push(command);
+        }
+        Some(formula)
+    })
 }
 
 /// Whether the first query only checks quantified axioms that the last one has too. Verifiers begin
@@ -201,6 +260,20 @@ mod tests {
             up_to(&script("(check-sat)(assert p)(check-sat)(assert false)"), 1, |_| false),
             script("(assert p)(check-sat)")
         );
+    }
+
+    #[test]
+    fn a_formula_has_only_its_own_declarations_assertions_and_terms() {
+        let log = script(
+            "(push 1)(declare-const q Int)(assert (> q 0))(check-sat)(get-model)(pop 1)\
+             (set-option :rlimit 9)(assert p)(check-sat)(check-sat-assuming ((not p)))\
+             (reset-assertions)(check-sat)",
+        );
+        let formulas: Vec<Formula> = list_formulas(&log, |query| query > 1).collect();
+
+        assert_eq!(formulas[0].script, script("(assert p)(assert (not p))"));
+        assert_eq!((formulas[0].script.terms.len(), &formulas[0].positions[..]), (2, &[8, 10][..]));
+        assert_eq!((formulas[1].query, formulas[1].script.commands.len()), (3, 0));
     }
 
     #[test]

@@ -19,8 +19,9 @@ pub(crate) enum Suspicion {
     Crash,
     /// One says `sat`, the other `unsat`.
     Contradiction,
-    /// A solver's own check refutes its model.
+    /// Our evaluator or a solver's own check refutes its model.
     InvalidModel,
+    WrongOptimum,
     /// The target says `sat`, and nobody has looked at its model.
     UnseenModel,
 }
@@ -107,6 +108,13 @@ impl Lookout {
         let results = answers.each_ref().map(|it| it.as_ref().map_or("", Answer::name).to_owned());
         let incident = || Incident { subject: subject(), suspicion, results };
         self.incident.lock().get_or_insert_with(incident);
+    }
+
+    /// Notes what a check of the target's results has shown.
+    pub(crate) fn raise(&self, suspicion: Suspicion, script: &Script) {
+        let subject = Subject::Script(script.compacted());
+        let results = [Answer::Sat.name(), ""].map(str::to_owned);
+        self.incident.lock().get_or_insert(Incident { subject, suspicion, results });
     }
 
     pub(crate) fn take_incident(&self) -> Option<Incident> {

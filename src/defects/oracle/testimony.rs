@@ -1,14 +1,19 @@
-//! What one solver says about one script: its answers, its model, and what it makes of its own
-//! model when it checks it.
+//! What one solver says about one script: its answers, its models and optima, and what it makes
+//! of its own models when it checks them.
 
+use std::collections::BTreeMap;
+use std::ops::AddAssign;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use super::OracleError;
-use super::model::asking_for_model;
-use super::prover::{Form, ModelReply, Prover, Question};
-use super::worth::{ModelVerdict, model_in, verdict};
+use super::optima::{Optimum, read_optima};
+use super::prover::{Form, ModelReply, Prover, Question, Reply};
+use super::queries::up_to;
+use super::responses::{Response, list_valid_responses};
+use super::worth::{CheckedModel, ModelVerdict, check_models};
+use msf_smt::semantics::evaluate::Limits;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
@@ -16,9 +21,12 @@ use msf_solvers::solver::process::Interrupt;
 
 /// Bytes that are kept of what was printed before a crash.
 const MOST_PRINTED: usize = 1000;
+/// A run that only adds the models to known answers gets so many times their limit.
+const MODEL_FACTOR: u32 = 2;
 
 /// What one solver says about one script.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(remote = "Self")]
 pub(crate) struct Testimony {
     /// The solver, as the user names it.
     pub solver: String,
@@ -34,13 +42,17 @@ pub(crate) struct Testimony {
     /// The answers to all questions that it printed before it ended, in order: `sat`, `unsat` or
     /// `unknown`.
     pub answers: Vec<String>,
-    /// The model that it printed; empty if it printed none.
-    pub model: String,
-    /// What that is worth to our evaluator.
-    pub verdict: ModelVerdict,
-    /// What the solver answers when it is to check its own model; asked only where our evaluator
-    /// did not confirm it.
+    /// One for each `sat`, in order.
+    #[serde(default)]
+    pub models: Vec<CheckedModel>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub optima: Vec<Optimum>,
+    /// What the solver answers when it is to check its own models; asked only where our evaluator
+    /// did not confirm them all.
     pub own_check: Option<Answer>,
+    /// The query whose model the solver itself has refuted, if it has.
+    #[serde(default)]
+    pub refuted_query: usize,
     /// The command line of that check.
     #[serde(default)]
     pub check_command: Option<String>,
@@ -75,9 +87,10 @@ impl Testimony {
             command: String::new(),
             form: Form::default(),
             answers: Vec::new(),
-            model: String::new(),
-            verdict: ModelVerdict::None,
+            models: Vec::new(),
+            optima: Vec::new(),
             own_check: None,
+            refuted_query: 0,
             check_command: None,
             check_seconds: 0.0,
             crashed_once: None,
@@ -85,11 +98,33 @@ impl Testimony {
         }
     }
 
-    /// What `prover` answered to a script among others, without a model, in so many CPU seconds.
-    pub(crate) fn in_passing(prover: &dyn Prover, answer: Answer, cpu_seconds: f64) -> Testimony {
+    /// What `prover` said of a script among others, in so many CPU seconds.
+    pub(crate) fn in_passing(
+        prover: &dyn Prover,
+        script: &Script,
+        response: Response<'_>,
+        cpu_seconds: f64,
+    ) -> Testimony {
+        let answer = response.answer.clone();
         let answers = vec![answer.name().to_owned()];
+        let models = check_models(script, &[response], prover.dialect(), Limits::SMALL);
+
         let timed = Timed { answer, cpu_seconds, wall_seconds: 0.0, peak_memory_bytes: 0 };
-        Testimony { answers, ..Testimony::new(prover, timed) }
+        Testimony { answers, models, ..Testimony::new(prover, timed) }
+    }
+
+    /// The models and optima behind the answers of an earlier run, whose time is not counted.
+    pub(crate) fn after_run(
+        prover: &dyn Prover,
+        script: &Script,
+        answers: &[Answer],
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Testimony, OracleError> {
+        let answers = answers.iter().map(|it| it.name().to_owned()).collect();
+        let testimony =
+            Testimony { answers, ..Testimony::new(prover, Timed::new(Answer::Sat, 0.0)) };
+        testimony.ask_again_for_models(prover, script, limit, interrupt)
     }
 
     /// Asks `prover` about `script`, with this CPU time for each run.
@@ -111,32 +146,113 @@ impl Testimony {
             .filter(|it| !says_nothing && it.len() <= script.queries().count().max(1))
             .unwrap_or_default();
         let mut testimony = Testimony {
-            command: reply.command,
+            command: reply.command.clone(),
             form,
             answers,
-            ..Testimony::new(prover, reply.timed)
+            ..Testimony::new(prover, reply.timed.clone())
         };
-        if matches!(testimony.timed.answer, Answer::Crash(_)) {
-            return testimony.of_crash(prover, script, &reply.output, limit, interrupt);
+
+        match testimony.timed.answer {
+            Answer::Crash(_) => testimony.of_crash(prover, script, &reply.output, limit, interrupt),
+            Answer::InvalidModel(_) => {
+                testimony.refuted_query = find_refuted_query(prover, script, &reply);
+                Ok(testimony)
+            }
+            _ if script.queries().nth(1).is_some() => {
+                testimony.ask_again_for_models(prover, &asked, limit, interrupt)
+            }
+            Answer::Sat => {
+                testimony.read_models(prover, &asked, &reply);
+                testimony.ask_for_own_check(prover, &asked, limit, interrupt)
+            }
+            _ => Ok(testimony),
         }
-        if asking_for_model(script).is_none() || testimony.timed.answer != Answer::Sat {
-            return Ok(testimony);
-        }
-        let printed = model_in(&reply.output);
-        printed.clone_into(&mut testimony.model);
-        testimony.verdict = match printed {
-            // The assertions of a script that declares nothing have their values without one.
-            "" if script.declarations().next().is_some() => ModelVerdict::None,
-            printed => verdict(printed, script, prover.dialect()),
+    }
+
+    /// Runs the script up to its last `sat` once more, with the question for each model.
+    fn ask_again_for_models(
+        mut self,
+        prover: &dyn Prover,
+        script: &Script,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Testimony, OracleError> {
+        let Some(last) = self.answers.iter().rposition(|it| it == "sat") else { return Ok(self) };
+        let script = &up_to(script, last, |_| true);
+        let Some(asking) = prover.add_model_questions(script, &|it| self.says(it, "sat")) else {
+            self.add_models(Vec::new());
+            return self.ask_for_own_check(prover, script, limit, interrupt);
         };
-        if testimony.verdict != ModelVerdict::Satisfies && prover.checks_models() {
-            let question = Question { script: &asked, seed: None, limit, check_model: true };
-            let checked = prover.ask(&question, interrupt)?;
-            testimony.check_seconds = checked.timed.cpu_seconds;
-            testimony.check_command = Some(checked.command);
-            testimony.own_check = Some(checked.timed.answer);
+
+        let ask = || prover.print_models(&asking, MODEL_FACTOR * limit, interrupt);
+        let is_crash = |reply: &Reply| matches!(reply.timed.answer, Answer::Crash(_));
+        let mut reply = ask()?;
+        self.check_seconds += reply.timed.cpu_seconds;
+
+        // A crash counts if it comes twice.
+        if is_crash(&reply) {
+            reply = ask()?;
+            self.check_seconds += reply.timed.cpu_seconds;
         }
-        Ok(testimony)
+        self.form.model = true;
+        self.command.clone_from(&reply.command);
+        if is_crash(&reply) {
+            self.timed.answer = reply.timed.answer;
+            return Ok(self);
+        }
+
+        self.read_models(prover, script, &reply);
+        self.ask_for_own_check(prover, script, limit, interrupt)
+    }
+
+    fn read_models(&mut self, prover: &dyn Prover, script: &Script, reply: &Reply) {
+        let says_nothing = matches!(reply.timed.answer, Answer::Killed | Answer::Ignored(_));
+        let responses = if says_nothing { Vec::new() } else { list_valid_responses(&reply.output) };
+        self.add_models(check_models(script, &responses, prover.dialect(), Limits::default()));
+
+        let mut optima = read_optima(script, &reply.command, &reply.output);
+        optima.retain(|it| it.query < responses.len() && self.says(it.query, "sat"));
+        self.optima = optima;
+    }
+
+    /// Gives each `sat` its model among these, or else an empty one.
+    fn add_models(&mut self, printed: Vec<CheckedModel>) {
+        let mut printed: BTreeMap<usize, CheckedModel> =
+            printed.into_iter().map(|it| (it.query, it)).collect();
+        let missing =
+            |query| CheckedModel { query, text: String::new(), verdict: ModelVerdict::None };
+
+        let satisfied = (0..self.answers.len()).filter(|&it| self.says(it, "sat"));
+        self.models =
+            satisfied.map(|it| printed.remove(&it).unwrap_or_else(|| missing(it))).collect();
+    }
+
+    fn ask_for_own_check(
+        mut self,
+        prover: &dyn Prover,
+        script: &Script,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Testimony, OracleError> {
+        if self.models.iter().all(|it| it.verdict == ModelVerdict::Satisfies)
+            || !prover.checks_models()
+        {
+            return Ok(self);
+        }
+
+        let checked =
+            prover.ask(&Question { script, seed: None, limit, check_model: true }, interrupt)?;
+        self.check_seconds += checked.timed.cpu_seconds;
+        self.refuted_query = find_refuted_query(prover, script, &checked);
+
+        // Where both have looked at a model, our evaluator decides.
+        let is_overruled = matches!(checked.timed.answer, Answer::InvalidModel(_))
+            && (self.holds(self.refuted_query) || !self.says(self.refuted_query, "sat"));
+        if !is_overruled {
+            self.check_command = Some(checked.command);
+            self.own_check = Some(checked.timed.answer);
+        }
+        Ok(self)
     }
 
     /// What a crash is about: the script itself, which a reader asks first, or the question for a
@@ -186,13 +302,33 @@ impl Testimony {
     }
 
     /// Whether this is its answer to that query.
-    pub(super) fn says(&self, query: usize, answer: &str) -> bool {
+    pub(crate) fn says(&self, query: usize, answer: &str) -> bool {
         self.answers.get(query).is_some_and(|it| it == answer)
     }
 
-    /// Its answers, whether its model is wrong, and whether it crashes.
-    pub(crate) fn symptom(&self) -> (&[String], bool, bool) {
-        (&self.answers, self.model_is_wrong(), self.crash().is_some())
+    pub(crate) fn find_model(&self, query: usize) -> Option<&CheckedModel> {
+        Some(&self.models[self.models.binary_search_by_key(&query, |it| it.query).ok()?])
+    }
+
+    /// The model that it has printed for a query; empty if there is none.
+    pub(crate) fn model(&self, query: usize) -> &str {
+        self.find_model(query).map_or("", |it| &it.text)
+    }
+
+    /// Whether its model proves that a query is satisfiable.
+    pub(crate) fn holds(&self, query: usize) -> bool {
+        self.find_model(query).is_some_and(|it| it.verdict == ModelVerdict::Satisfies)
+    }
+
+    /// Whether it says `sat` to each query, and proves that.
+    pub(crate) fn proves_all(&self) -> bool {
+        !self.answers.is_empty() && (0..self.answers.len()).all(|query| self.holds(query))
+    }
+
+    /// Its answers and optima, the queries with a wrong model, and whether it crashes.
+    pub(crate) fn symptom(&self) -> (&[String], Vec<&str>, Vec<usize>, bool) {
+        let optima = self.optima.iter().map(|it| it.value.as_str()).collect();
+        (&self.answers, optima, self.list_wrong_models(), self.crash().is_some())
     }
 
     /// CPU seconds of all runs.
@@ -200,10 +336,53 @@ impl Testimony {
         self.timed.cpu_seconds + self.check_seconds
     }
 
-    /// Whether the solver says `sat` with a model that does not hold, by our evaluator or by its
-    /// own check.
+    /// Whether the solver says `sat` to a query with a model that does not hold, by our evaluator
+    /// or by its own check.
+    pub(crate) fn has_wrong_model(&self, query: usize) -> bool {
+        self.find_model(query).is_some_and(|it| matches!(it.verdict, ModelVerdict::Refuted(_)))
+            || (self.own_refutation().is_some() && self.refuted_query == query)
+    }
+
+    /// The queries with such a model.
+    pub(crate) fn list_wrong_models(&self) -> Vec<usize> {
+        let queries = 0..self.answers.len().max(self.refuted_query + 1);
+        queries.filter(|&query| self.has_wrong_model(query)).collect()
+    }
+
     pub(crate) fn model_is_wrong(&self) -> bool {
-        matches!(self.verdict, ModelVerdict::Refuted(_)) || self.own_refutation().is_some()
+        !self.list_wrong_models().is_empty()
+    }
+
+    /// How many of its models were checked, and by whom.
+    pub(crate) fn count_models(&self) -> ModelCounts {
+        let is_evaluated = |it: &&CheckedModel| {
+            matches!(it.verdict, ModelVerdict::Satisfies | ModelVerdict::Refuted(_))
+        };
+        let evaluated = self.models.iter().filter(is_evaluated).count();
+        let unchecked = self.list_unchecked_models().count();
+
+        let by_solver = self.models.len() - evaluated - unchecked;
+        ModelCounts { evaluated, by_solver, unchecked }
+    }
+
+    /// The query of each model that nobody has checked, and why our evaluator has not.
+    pub(crate) fn list_unchecked_models(&self) -> impl Iterator<Item = (usize, &str)> {
+        // The solver's own check ends at the first model that it refutes.
+        let checked_before = match &self.own_check {
+            Some(Answer::InvalidModel(_)) => self.refuted_query + 1,
+            Some(answer) if answer.is_solved() || answer.gives_up() => usize::MAX,
+            _ => 0,
+        };
+
+        self.models.iter().filter(move |it| it.query >= checked_before).filter_map(|it| {
+            match &it.verdict {
+                ModelVerdict::Satisfies | ModelVerdict::Refuted(_) => None,
+                ModelVerdict::None => Some((it.query, "the solver printed no model")),
+                ModelVerdict::Open(why) | ModelVerdict::Unreadable(why) => {
+                    Some((it.query, why.as_str()))
+                }
+            }
+        })
     }
 
     /// What the solver's own check says against its model.
@@ -213,6 +392,35 @@ impl Testimony {
             _ => None,
         }
     }
+}
+
+/// Who has checked the models of some `sat` answers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct ModelCounts {
+    /// Our evaluator has decided these.
+    pub(crate) evaluated: usize,
+    /// Only the solver itself has checked these.
+    pub(crate) by_solver: usize,
+    pub(crate) unchecked: usize,
+}
+
+impl AddAssign for ModelCounts {
+    fn add_assign(&mut self, other: Self) {
+        self.evaluated += other.evaluated;
+        self.by_solver += other.by_solver;
+        self.unchecked += other.unchecked;
+    }
+}
+
+/// The query at which a solver's own check has failed. Z3 prints the answer first, and the others
+/// fail in its place.
+fn find_refuted_query(prover: &dyn Prover, script: &Script, reply: &Reply) -> usize {
+    let Answer::InvalidModel(message) = &reply.timed.answer else { return 0 };
+    let before = reply.output.lines().take_while(|line| !line.trim().starts_with(message));
+    let answered = before.filter_map(Answer::said).count();
+
+    let query = answered.saturating_sub(usize::from(prover.family().starts_with("z3")));
+    query.min(script.queries().count().saturating_sub(1))
 }
 
 /// What is kept of an output as evidence.
@@ -229,7 +437,6 @@ fn answers_in(output: &str) -> Vec<String> {
 mod tests {
     use super::*;
     use crate::defects::oracle::model::without_own_options;
-    use crate::defects::oracle::prover::Reply;
     use msf_smt::smtlib::dialect::Dialect;
 
     /// Refuses scripts with options, and finds its own models wrong.

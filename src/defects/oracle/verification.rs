@@ -48,6 +48,9 @@ pub(crate) enum Verification {
         /// The solver that agrees.
         by: String,
     },
+    /// The target gives the same answer at smaller sizes of a template: weaker, because the answer
+    /// may change with the size.
+    AtSmallerSizes,
     /// Only the reference gives the answer.
     Unverified,
 }
@@ -55,6 +58,17 @@ pub(crate) enum Verification {
 impl Verification {
     pub(crate) fn trust(&self) -> Trust {
         if self.is_verified() { Trust::Verified } else { Trust::Unverified }
+    }
+
+    /// The same for a report that shows the script at another size, where the values do not fit.
+    pub(crate) fn without_values(self) -> Self {
+        match self {
+            Verification::ModelEvaluated { .. } => {
+                Verification::ModelEvaluated { model: Model::default() }
+            }
+            Verification::ModelChecked { by, .. } => Verification::Agreed { by },
+            other => other,
+        }
     }
 
     /// Whether the answer is more than the reference's word.
@@ -175,6 +189,16 @@ impl Verifiers<'_> {
     }
 
     /// Verifies `claim`, a run in which the reference solved `script`.
+    pub(crate) fn verify_run(
+        &self,
+        script: &Script,
+        claim: &RunRow,
+        judge: Judge<'_>,
+    ) -> Result<Verified, OracleError> {
+        self.verify(script, claim, &Ledger::new(judge, &[], &|_| {}))
+    }
+
+    /// The same, where the `ledger` keeps the runs.
     pub(super) fn verify(
         &self,
         script: &Script,
@@ -190,18 +214,29 @@ impl Verifiers<'_> {
 
         let by_agreement = self.verify_by_agreement(script, claim, ledger)?;
         let is_open = by_agreement == Verified::Undecided && claim.timed.answer == Answer::Sat;
-        if is_open && self.holds_without_model(script) {
+        if is_open && self.holds_without_values(script, ledger.judge.interrupt)? {
             return Ok(Verified::Yes(Verification::ModelEvaluated { model: Model::default() }));
         }
         Ok(by_agreement)
     }
 
-    /// A script without variables has no model to ask for.
-    fn holds_without_model(&self, script: &Script) -> bool {
+    /// Whether the last query holds although no list of values shows that. It has no variables, or
+    /// its model interprets functions.
+    fn holds_without_values(
+        &self,
+        script: &Script,
+        interrupt: &Interrupt,
+    ) -> Result<bool, OracleError> {
         let script = &queries::alone(script, script.queries().count().saturating_sub(1));
-        script.declarations().next().is_none()
-            && !model::has_unknown_meaning(script)
-            && verdict("", script, self.reference.dialect()) == ModelVerdict::Satisfies
+        if model::has_unknown_meaning(script) {
+            return Ok(false);
+        }
+        if script.declarations().next().is_none() {
+            return Ok(verdict("", script, self.reference.dialect()) == ModelVerdict::Satisfies);
+        }
+
+        let has_functions = script.declarations().any(|it| !it.parameters.is_empty());
+        Ok(has_functions && Testimony::of(self.reference, script, self.limit, interrupt)?.holds(0))
     }
 
     /// Whether small values satisfy a script that the reference calls `unsat`, or the model of its

@@ -3,6 +3,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::model::{has_option_of_meaning, has_unknown_meaning};
+use super::queries::{Formula, list_formulas};
+use super::responses::{Response, split_output};
 use crate::defects::excerpts::MOST_QUOTED;
 use msf_smt::semantics::evaluate::{Evaluator, Limits, Open};
 use msf_smt::semantics::evidence::evidence;
@@ -10,10 +13,10 @@ use msf_smt::semantics::interpretation::Interpretation;
 use msf_smt::semantics::model;
 use msf_smt::semantics::value::Value;
 use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::smtlib::expression::expression_length;
 use msf_smt::smtlib::printer::print_term;
 use msf_smt::smtlib::script::Script;
 use msf_smt::smtlib::term::{TermId, Terms};
+use msf_solvers::solver::answer::Answer;
 use msf_support::text::shortened;
 
 /// The most atoms that are shown of an assertion.
@@ -23,7 +26,7 @@ const MOST_ATOMS: usize = 8;
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum ModelVerdict {
-    /// The solver gave none, or the script asks more than once.
+    /// The solver gave none.
     None,
     /// Every assertion is true.
     Satisfies,
@@ -35,11 +38,45 @@ pub(crate) enum ModelVerdict {
     Unreadable(String),
 }
 
-/// The model in an output that begins with `sat`; what a profile makes a solver print after it is
-/// none of it.
+/// The model of one `sat`.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct CheckedModel {
+    /// Counted from 0.
+    pub(crate) query: usize,
+    /// As the solver has printed it; empty if it has printed none.
+    pub(crate) text: String,
+    pub(crate) verdict: ModelVerdict,
+}
+
+/// Checks the model of each `sat` among the responses to a script, against what is in force at its
+/// query. The limits are on the work for each assertion.
+pub(crate) fn check_models(
+    script: &Script,
+    responses: &[Response<'_>],
+    dialect: Dialect,
+    limits: Limits,
+) -> Vec<CheckedModel> {
+    let has_own_meaning = has_option_of_meaning(script);
+    let is_sat = |query: usize| responses.get(query).is_some_and(|it| it.answer == Answer::Sat);
+
+    let check = |Formula { query, script, .. }| {
+        let text = responses[query].model();
+        let verdict = match text {
+            _ if has_own_meaning => {
+                ModelVerdict::Open("an option changes what the script means".to_owned())
+            }
+            // The assertions of a script that declares nothing have their values without one.
+            "" if script.declarations().next().is_some() => ModelVerdict::None,
+            _ => verdict_within(text, &script, dialect, limits),
+        };
+        CheckedModel { query, text: text.to_owned(), verdict }
+    };
+    list_formulas(script, is_sat).map(check).collect()
+}
+
+/// The model that follows the first answer in an output.
 pub(crate) fn model_in(output: &str) -> &str {
-    let printed = output.split_once("sat").map_or("", |(_, rest)| rest).trim();
-    expression_length(printed).map_or(printed, |length| &printed[..length])
+    split_output(output).1.first().map_or("", Response::model)
 }
 
 /// What a printed model of `script` is worth.
@@ -48,7 +85,7 @@ pub(crate) fn verdict(printed: &str, script: &Script, dialect: Dialect) -> Model
 }
 
 /// The same with these limits on the work for each assertion.
-pub(crate) fn verdict_within(
+fn verdict_within(
     printed: &str,
     script: &Script,
     dialect: Dialect,
@@ -80,7 +117,7 @@ pub(crate) fn worth(
     interpretation: &Interpretation,
     limits: Limits,
 ) -> ModelVerdict {
-    if super::model::has_unknown_meaning(script) {
+    if has_unknown_meaning(script) {
         return ModelVerdict::Open(
             "the script's query is not about its assertions alone".to_owned(),
         );
@@ -143,13 +180,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_stands_after_a_model_is_none_of_it() {
-        let output = "sat\n(\n  ;; universe (of A:\n  (define-fun |a)b| () String\n    \"x)\")\n)\n\
-                      (:reason-unknown \"\")\n";
-        assert!(
-            model_in(output).starts_with("(\n  ;;") && model_in(output).ends_with("\"x)\")\n)")
+    fn each_model_is_checked_against_what_is_in_force_at_its_query() {
+        let script = Script::read(
+            "(declare-const n Int)(push 1)(assert (> n 5))(check-sat)(pop 1)\
+             (check-sat-assuming ((< n 0)))(check-sat-assuming (false))\
+             (reset)(declare-const n Bool)(assert n)(check-sat)",
         );
-        assert_eq!(model_in("sat\n"), "");
+        let holding = |values: [&str; 3]| -> Vec<(usize, bool)> {
+            let [first, second, last] = values.map(|it| format!("sat\n((define-fun n () {it}))\n"));
+            let output = format!("{first}{second}unsat\n{last}");
+
+            let responses = split_output(&output).1;
+            let models = check_models(&script, &responses, Dialect::SmtLib26, Limits::SMALL);
+            assert!(!models.iter().any(|it| matches!(it.verdict, ModelVerdict::Open(_))));
+            models.iter().map(|it| (it.query, it.verdict == ModelVerdict::Satisfies)).collect()
+        };
+
+        assert_eq!(holding(["Int 6", "Int (- 1)", "Bool true"]), [(0, true), (1, true), (3, true)]);
+        assert_eq!(holding(["Int 6", "Int 6", "Bool false"]), [(0, true), (1, false), (3, false)]);
     }
 
     const SCRIPT: &str = "(declare-fun s () String)(declare-fun n () Int)(assert (= (str.len s) 2))\
@@ -164,14 +212,14 @@ mod tests {
         let script = script();
         let of = |model: &str| verdict(model, &script, Dialect::SmtLib26);
         assert_eq!(of("((define-fun s () String \"ab\"))"), ModelVerdict::Satisfies);
-        assert!(matches!(of("((define-fun s () String \"abc\"))"), ModelVerdict::Refuted(_)));
-        assert!(matches!(
+        std::assert_matches!(of("((define-fun s () String \"abc\"))"), ModelVerdict::Refuted(_));
+        std::assert_matches!(
             of("((define-fun s () String \"cd\") (define-fun n () Int 1))"),
             ModelVerdict::Open(_)
-        ));
-        assert!(matches!(of("((define-fun s () Int 1"), ModelVerdict::Unreadable(_)));
+        );
+        std::assert_matches!(of("((define-fun s () Int 1"), ModelVerdict::Unreadable(_));
         // The default of what is left out happens to be none that satisfies: that refutes nothing.
-        assert!(matches!(of("()"), ModelVerdict::Open(_)));
+        std::assert_matches!(of("()"), ModelVerdict::Open(_));
     }
 
     #[test]

@@ -471,7 +471,7 @@ fn edits_without_an_effect_are_not_halved_and_an_interrupt_needs_no_check() {
     assert_eq!(built.load(Ordering::Relaxed), 1);
 
     interrupt.set();
-    assert!(matches!(search.attempt(script), Err(Stop::Oracle(OracleError::Interrupted))));
+    std::assert_matches!(search.attempt(script), Err(Stop::Oracle(OracleError::Interrupted)));
 }
 
 proptest! {

@@ -99,7 +99,9 @@ fn describe_answer(confirmed: &Confirmed) -> String {
     let answer = confirmed.answer.name();
     let why = match &confirmed.verification {
         Verification::ModelEvaluated { model } if model.values.is_empty() => {
-            "Yes: every assertion is true, by the definitions of SMT-LIB.\n".to_owned()
+            "Yes: in the reference's model every assertion is true, by the definitions of \
+             SMT-LIB.\n"
+                .to_owned()
         }
         Verification::ModelEvaluated { model } => format!(
             "Yes: with these values every assertion is true, by the definitions of SMT-LIB.\n\n{}",
@@ -114,6 +116,10 @@ fn describe_answer(confirmed: &Confirmed) -> String {
         Verification::ModelCheckedItself { by } => {
             format!("Its model passes the solver's own check ({by}); no other solver decided it.\n")
         }
+        Verification::AtSmallerSizes => format!(
+            "Probably: the target says `{answer}` at smaller sizes. That is weaker evidence than a \
+             model or another solver.\n"
+        ),
         Verification::Unverified => {
             "The answer is **unverified**: only the reference gave it. The runs above show which \
              other solvers were tried, and `mulstringfuzz setup z3 cvc5` installs more solvers.\n"

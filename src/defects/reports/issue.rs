@@ -12,11 +12,13 @@ use std::fmt::Write;
 use super::DefectReport;
 use super::public::Public;
 use super::symptom::{Words, stuck_command};
+use crate::defects::explain::MemoryGrowth;
 use crate::defects::matrix::{Cell, Matrix};
 use crate::defects::oracle::ledger::{RunRow, Step};
 use crate::defects::oracle::machine::Machine;
 use crate::defects::oracle::performance::Confirmed;
 use crate::defects::oracle::verification::Verification;
+use msf_solvers::solver::answer::Answer;
 use msf_support::markdown::{code, fenced, plain};
 pub(crate) use regression::Basis;
 
@@ -54,6 +56,7 @@ pub(crate) struct Issue<'a> {
     pub(crate) is_fuzzed: bool,
     pub(crate) fails_in_safe_mode: Option<bool>,
     pub(crate) confirmed: &'a Confirmed,
+    pub(crate) memory: Option<MemoryGrowth>,
     pub(crate) machine: &'a Machine,
     /// The target's family, which decides the form.
     pub(crate) family: &'a str,
@@ -100,6 +103,10 @@ impl Issue<'_> {
             Verification::ModelCheckedItself { by } => {
                 format!(", and checks its model itself ({by})")
             }
+            Verification::AtSmallerSizes => format!(
+                "; {target} agrees only at smaller sizes, which is weaker evidence than a model or \
+                 another solver"
+            ),
             Verification::Unverified => {
                 "; this answer is unverified, because no other solver decided the script".to_owned()
             }
@@ -129,11 +136,7 @@ impl Issue<'_> {
     fn measurements(&self) -> String {
         let runs = || self.confirmed.target_runs();
         let seconds: Vec<_> = runs().map(|run| format!("{:.1} s", run.cpu_seconds)).collect();
-        let memory = runs().map(|run| run.peak_memory_bytes).max().unwrap_or_default();
-        let memory = match memory {
-            0 => "not measured".to_owned(),
-            bytes => format!("{} MB at most", bytes.div_ceil(1_000_000)),
-        };
+        let memory = self.describe_memory();
         let times = seconds.join(", ");
         format!(
             "- Time: {times} of CPU time until it ended or was stopped\n- Memory: {memory}\n\
@@ -141,6 +144,22 @@ impl Issue<'_> {
             self.command(),
             self.reference_command()
         )
+    }
+
+    /// The peak of a run that was cut is no upper bound.
+    fn describe_memory(&self) -> String {
+        let largest = self.confirmed.target_runs().max_by_key(|run| run.peak_memory_bytes);
+        let Some(run) = largest.filter(|it| it.peak_memory_bytes > 0) else {
+            return "not measured".to_owned();
+        };
+
+        let megabytes = run.peak_memory_bytes.div_ceil(1_000_000);
+        if run.answer.is_solved() || matches!(run.answer, Answer::Unknown(_)) {
+            return format!("{megabytes} MB at most");
+        }
+
+        let growth = self.memory.map_or_default(|it| format!(", and growing by {}", it.rate()));
+        format!("{megabytes} MB when it was stopped{growth}")
     }
 
     /// The line with the reference's answer. Only a verified one is expected of the target.
@@ -274,6 +293,7 @@ pub(crate) mod tests {
             is_reduced: true,
             is_fuzzed: true,
             fails_in_safe_mode: Some(false),
+            memory: None,
             confirmed,
             machine,
             family: "z3",

@@ -5,6 +5,7 @@ use super::growth::GrowthReport;
 use crate::defects::excerpts::MOST_OF_FURTHER_SCRIPT;
 use msf_smt::anonymous::Renaming;
 use msf_solvers::solver::answer::Answer;
+use msf_support::note;
 
 /// The private file beside a report that says which new word stands for which of the user's.
 pub(crate) const PRIVATE_NAMES: &str = "private-names.tsv";
@@ -38,14 +39,21 @@ impl Withheld {
     pub(crate) fn describe(self) -> &'static str {
         match self {
             Withheld::NeedsOriginal => {
-                "The script is left out: it has private names or literals, and the defect did not \
+                "The script is left out: it has private names or values, and the defect did not \
                  show with others in their place."
             }
             Withheld::Unchecked => {
-                "The script is left out: it has private names or literals, and no time was left to \
+                "The script is left out: it has private names or values, and no time was left to \
                  try others. Running the command again does that."
             }
         }
+    }
+}
+
+/// Tells the user which values a text for others still has.
+pub(crate) fn name_kept_values(text: &str, renaming: &Renaming) {
+    if let Some(values) = renaming.name_kept_values() {
+        note::warn_once(&format!("{text} keeps these values, which its defect needs: {values}"));
     }
 }
 

@@ -115,7 +115,7 @@ mod tests {
             severity(2, 5, 9000.0, 3),
             severity(0, 0, 0.0, 1),
         ];
-        assert!(order.windows(2).all(|pair| pair[0].key() < pair[1].key()));
+        assert!(order.array_windows().all(|[one, next]| one.key() < next.key()));
         let more = Severity { members: 7, ..worst.clone() };
         assert!(more.key() < worst.key());
     }

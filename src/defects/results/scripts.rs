@@ -40,7 +40,7 @@ pub(crate) fn scripts_at(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
              .gz, .xz or .zst",
             path.display(),
             counted(skipped.len(), "file"),
-            first.strip_prefix(path).unwrap_or(first).display()
+            first.trim_prefix(path).display()
         ));
     }
     Ok(scripts)

@@ -57,11 +57,7 @@ impl Stability {
         if self.verdict == Verdict::NearTheLimit {
             remarks.push("no answer comes within half of the limit, so raise --limit".to_owned());
         }
-        if let Some((sat, unsat)) =
-            first(|run| run.answer == Answer::Sat).zip(first(|run| run.answer == Answer::Unsat))
-        {
-            remarks.push(format!("{} is sat, but {} is unsat", sat.form, unsat.form));
-        }
+        remarks.extend(self.contradiction.clone());
         if let Some(run) = first(|run| matches!(run.answer, Answer::Crash(_))) {
             remarks.push(format!("{} ends in a {}", run.form, run.answer));
         }
@@ -86,6 +82,7 @@ impl Run {
 impl Verdict {
     fn words(self) -> &'static str {
         match self {
+            Verdict::Wrong => "wrong",
             Verdict::Stable => "stable",
             Verdict::Unstable => "unstable",
             Verdict::NearTheLimit => "near the limit",

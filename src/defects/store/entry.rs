@@ -17,8 +17,9 @@ use crate::defects::growth::Growing;
 use crate::defects::known::{self, Pattern};
 use crate::defects::oracle::judge::Symptom;
 use crate::defects::oracle::ledger::RunRow;
-use crate::defects::oracle::performance::Confirmed;
+use crate::defects::oracle::performance::{Confirmed, Verdict};
 use crate::defects::oracle::support::Support;
+use crate::defects::oracle::verification::Verification;
 use crate::defects::reduce::size::Size;
 use crate::defects::reports::Doubt;
 use crate::defects::reports::candidate::SearchResult;
@@ -289,10 +290,22 @@ impl Entry {
             Fact::Explained(explained) => self.explained = Some(explained),
         }
 
+        self.verify_by_cure();
         self.refine_signature();
         if is_form {
             self.tokens = self.script().tokens();
             self.shape = shape(self.script());
+        }
+    }
+
+    fn verify_by_cure(&mut self) {
+        let Some(by) = self.explained.as_ref().and_then(|it| it.agreeing.as_ref()) else { return };
+        let verdict = self.judged.as_mut().and_then(|it| it.verdict.as_mut());
+
+        if let Some(Verdict::Confirmed(confirmed)) = verdict
+            && let Verification::Unverified | Verification::AtSmallerSizes = confirmed.verification
+        {
+            confirmed.verification = Verification::Agreed { by: by.clone() };
         }
     }
 

@@ -26,6 +26,7 @@ use crate::defects::oracle::support::Support;
 use crate::defects::reports::candidate::SearchResult;
 use crate::defects::reports::expenses::Expense;
 use crate::defects::reports::{Conditions, Doubt, Evidence};
+use msf_smt::anonymous::Values;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::answer::Answer;
@@ -90,7 +91,7 @@ impl Setting {
 
     /// A script as the target reads it.
     pub(crate) fn text(&self, script: &Script) -> String {
-        script.to_text(self.dialect).unwrap_or_default()
+        script.to_file_text(self.dialect).unwrap_or_default()
     }
 }
 
@@ -355,6 +356,9 @@ pub(crate) struct Explained {
     pub(crate) variants: Vec<Variant>,
     /// Options with which the target answers.
     pub(crate) cures: Vec<String>,
+    /// The target under a cure, if the reference is another solver. It verifies that one's answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) agreeing: Option<String>,
     /// These two are only of a growth defect. The signature has those of any other.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) diagnosis: Option<Diagnosis>,
@@ -411,4 +415,7 @@ pub(crate) struct Anonymised {
     /// Of the copy, so that the result is never taken for that of a later form.
     pub(super) digest: String,
     pub(super) shows_defect: bool,
+    /// The user's numbers and short literals that the copy has.
+    #[serde(default, skip_serializing_if = "Values::is_empty")]
+    pub(super) kept: Values,
 }

@@ -99,8 +99,7 @@ impl Pending<'_> {
             Step::Locate => {
                 let is_final = |it: &Entry| it.is_confirmed() || !has_reference;
                 // The step also makes up for a check without the user's words that was stopped.
-                let is_open =
-                    |it: &Entry| it.location.is_none() || Anonymous::find_unchecked(it).is_some();
+                let is_open = |it: &Entry| it.location.is_none() || Anonymous::is_unchecked(it);
                 self.reported(|it| is_final(it) && examiner.locates() && is_open(it))
             }
             Step::Generalise => {

@@ -27,6 +27,7 @@ use crate::defects::explain::{Frames, Sampler, WhereTime};
 use crate::defects::known::Pattern;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::comparison::Comparison;
+use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::evidence::Inputs;
 use crate::defects::oracle::judge::thresholds::FEW_FORMS;
 use crate::defects::oracle::judge::{self, Judge, RunLog, Symptom, Thresholds};
@@ -205,6 +206,32 @@ impl Session {
         }
     }
 
+    /// Checks the models and optima of a user's script, unless its only query is the slow one.
+    fn check_results(
+        &self,
+        entry: &Entry,
+        fact: &Fact,
+        work: &Work<'_>,
+    ) -> Result<(), OracleError> {
+        let found = &entry.found;
+        let script = &found.script.0;
+        let is_input = self.has_users_scripts && found.bred_as.is_none() && found.part_of.is_none();
+        let may_have_sat = matches!(fact, Fact::Dismissed(_)) || script.queries().nth(1).is_some();
+        if !is_input || !may_have_sat || found.is_known() || work.limit.is_some() {
+            return Ok(());
+        }
+
+        let answers = self.judge(work).run(&self.target, script, self.limit())?.answers();
+        let check = AnswerCheck { provers: &[], limit: self.limit(), interrupt: work.interrupt };
+        let results = check.check_results(&self.target, script, &answers)?;
+
+        if results.seconds > 0.0 {
+            work.meter.charge(results.seconds);
+        }
+        results.suspicion().inspect(|&it| work.meter.lookout.raise(it, script));
+        Ok(())
+    }
+
     /// The analysis of a slow script that is no candidate.
     fn analysis<'a>(&'a self, work: &'a Work<'a>) -> Analysis<'a> {
         Analysis {
@@ -262,6 +289,7 @@ impl Examine for Session {
             Some(fact) => fact.into(),
             None => self.analysis_of(entry, work).attribute(entry)?,
         };
+        self.check_results(entry, &finding.fact, work)?;
         work.note(finding);
         Ok(())
     }
@@ -369,7 +397,10 @@ impl Examine for Session {
         // A wrong answer to a user's script may take longer than the slow ones are given.
         let ConfirmSettings { search_limit, confirm_limit, .. } = self.limits;
         let limit = if self.has_users_scripts { confirm_limit } else { search_limit };
-        Panel { provers, helpers, releases: reference.chain(between).collect(), limit }
+
+        let version = |it: &dyn Prover| Version::number_in(it.version());
+        let releases = reference.chain(between).filter(|it| version(*it) <= version(&self.target));
+        Panel { provers, helpers, releases: releases.collect(), limit }
     }
 
     fn read_samples(&self, samples: &str) -> Option<Frames> {

@@ -2,7 +2,7 @@
 
 use super::anonymous::Anonymous;
 use super::entry::Entry;
-use super::event::{Anonymised, Fact, Tried};
+use super::event::{Fact, Tried};
 use super::examine::{Error, Examine, Work};
 use super::judging::Judging;
 use super::steps::Step;
@@ -60,10 +60,9 @@ impl Work<'_> {
 
     /// Notes whether a confirmed defect shows without the user's words, unless that is known.
     fn anonymise(&mut self, entry: &Entry, examiner: &dyn Examine) -> Result<(), OracleError> {
-        let Some(copy) = Anonymous::find_unchecked(entry) else { return Ok(()) };
-
-        if let Some(shows_defect) = examiner.shows_defect(&copy.failing(), entry, self)? {
-            self.facts.push(Fact::Anonymised(Anonymised { digest: copy.digest(), shows_defect }));
+        if Anonymous::is_unchecked(entry) {
+            let checked = Anonymous::check(entry, |copy| examiner.shows_defect(copy, entry, self))?;
+            self.facts.extend(checked.map(Fact::Anonymised));
         }
         Ok(())
     }

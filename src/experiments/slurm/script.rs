@@ -199,7 +199,7 @@ mod tests {
     #[test]
     fn the_scripts_say_everything_that_a_job_needs() {
         let (array, tables) = scripts("--slurm-partition=long");
-        insta::assert_snapshot!(array.strip_suffix(ARRAY_BODY).unwrap_or(&array), @r#"
+        insta::assert_snapshot!(array.trim_suffix(ARRAY_BODY), @r#"
         #!/usr/bin/env bash
         # A run of "Two ways to search". Written by `mulstringfuzz experiment run --engine slurm`.
         #SBATCH --job-name=table1-0a1b2c3d-1

@@ -79,7 +79,7 @@ fn two_cannot_submit_at_once() {
     let folder = ExperimentFolder::begin(&root.path().join("e"), plan()).unwrap();
     let path = root.path().join("lock");
     let held = lock(&folder, &path).unwrap();
-    assert!(matches!(lock(&folder, &path), Err(ExperimentError::Submitting { .. })));
+    std::assert_matches!(lock(&folder, &path), Err(ExperimentError::Submitting { .. }));
     drop(held);
     assert!(lock(&folder, &path).is_ok());
 }

@@ -40,7 +40,7 @@ pub(crate) fn rank_sum(xs: &[f64], ys: &[f64]) -> Option<RankSum> {
 fn has_ties(xs: &[f64], ys: &[f64]) -> bool {
     let mut all = [xs, ys].concat();
     all.order_by(f64::total_cmp);
-    all.windows(2).any(|pair| pair[0] == pair[1])
+    all.array_windows().any(|[one, next]| one == next)
 }
 
 /// The probability of a U of at least `u` for samples of these sizes without ties. The number of

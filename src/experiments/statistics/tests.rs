@@ -32,7 +32,7 @@ fn u_p_and_a12_agree_with_scipy() {
         assert!((found - effect).abs() < 1e-12, "case {number}: A12 {found} against {effect}");
         let mut all = [x.as_slice(), y].concat();
         all.sort_by(f64::total_cmp);
-        tied += usize::from(all.windows(2).any(|pair| pair[0] == pair[1]));
+        tied += usize::from(all.array_windows().any(|[one, next]| one == next));
     }
     assert!(
         recorded.cases.len() >= 40 && tied >= 20,

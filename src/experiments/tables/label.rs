@@ -28,6 +28,44 @@ const SYMBOLS: [(char, &str); 24] = [
     ('±', "pm"),
 ];
 
+/// The further commands that math may have. Others could read or write files.
+const COMMANDS: &str = "frac tfrac sqrt binom sum prod int log ln exp min max lim sup inf sin cos \
+    tan cdot cdots ldots dots div mp leq geq neq ll gg sim simeq equiv propto in notin subset \
+    subseteq cup cap setminus emptyset land lor neg wedge vee forall exists mid circ star ast \
+    dagger prime partial nabla ell rightarrow leftarrow Rightarrow leftrightarrow uparrow \
+    downarrow langle rangle lfloor rfloor lceil rceil bar hat tilde vec dot overline mathrm \
+    mathit mathbf mathsf mathtt mathcal text textrm quad zeta iota kappa nu xi upsilon chi psi \
+    varepsilon varphi vartheta Gamma Theta Lambda Xi Pi Sigma Phi Psi Omega";
+
+/// Whether LaTeX sets this text as math, and does nothing else.
+fn is_only_math(math: &str) -> bool {
+    let is_allowed = |piece: &str| {
+        let (name, rest) = split_command(piece);
+        if name.is_empty() {
+            return rest.starts_with([',', ':', ';', '!', ' ', '%', '#', '&', '_', '{', '}', '|']);
+        }
+        SYMBOLS.iter().any(|it| it.1 == name) || COMMANDS.split(' ').any(|it| it == name)
+    };
+
+    // `^^5c` is a backslash to LaTeX.
+    !math.contains("^^") && has_matching_braces(math) && math.split('\\').skip(1).all(is_allowed)
+}
+
+/// The name at the start of what follows a backslash, and the rest.
+fn split_command(piece: &str) -> (&str, &str) {
+    piece.split_at(piece.find(|it: char| !it.is_ascii_alphabetic()).unwrap_or(piece.len()))
+}
+
+fn has_matching_braces(math: &str) -> bool {
+    let groups = math.replace(r"\{", "").replace(r"\}", "");
+    let depth = groups.chars().try_fold(0_usize, |depth, letter| match letter {
+        '{' => Some(depth + 1),
+        '}' => depth.checked_sub(1),
+        _ => Some(depth),
+    });
+    depth == Some(0)
+}
+
 /// The parts of a text, and whether each is math. Math stands between two `$`, and neither begins
 /// nor ends with a space.
 fn split_math(mut text: &str) -> Vec<(&str, bool)> {
@@ -59,8 +97,7 @@ fn spell_math(math: &str) -> Option<String> {
     let mut plain = pieces.next()?.to_owned();
 
     for piece in pieces {
-        let rest = piece.trim_start_matches(|it: char| it.is_ascii_alphabetic());
-        let name = &piece[..piece.len() - rest.len()];
+        let (name, rest) = split_command(piece);
         if !name.is_empty() {
             plain.push(SYMBOLS.iter().find(|it| it.1 == name)?.0);
         } else if let Some(after_space) = rest.strip_prefix([',', ':', ';', '!']) {
@@ -73,8 +110,10 @@ fn spell_math(math: &str) -> Option<String> {
 }
 
 pub(crate) fn escape(text: &str) -> String {
-    let escape_part = |(part, is_math): (&str, bool)| {
-        if is_math { format!("${}$", escape_math(part)) } else { escape_text(part) }
+    let escape_part = |(part, is_math): (&str, bool)| match is_math {
+        true if is_only_math(part) => format!("${}$", escape_math(part)),
+        true => escape_text(&format!("${part}$")),
+        false => escape_text(part),
     };
     let latex: String = split_math(text).into_iter().map(escape_part).collect();
 
@@ -91,7 +130,7 @@ fn escape_text(text: &str) -> String {
 fn escape_math(math: &str) -> String {
     let mut latex = String::new();
     for letter in math.chars() {
-        if letter.is_ascii() && !"%#&".contains(letter) || latex.ends_with('\\') {
+        if letter.is_ascii() && !"%#&\"`".contains(letter) || latex.ends_with('\\') {
             latex.push(letter);
         } else {
             latex.extend([r"\mbox{", &escape_letter(letter), "}"]);
@@ -110,6 +149,9 @@ fn escape_letter(letter: char) -> String {
         '~' => r"\textasciitilde{}",
         '^' => r"\textasciicircum{}",
         '|' => r"\textbar{}",
+        // In the text font, these are curly quotes, and halves of ligatures.
+        '"' => r"\texttt{\char34}",
+        '`' => r"\textasciigrave{}",
         '&' | '%' | '$' | '#' | '_' | '{' | '}' => return format!("\\{letter}"),
         '<' | '>' => return format!("${letter}$"),
         '–' => "--",
@@ -147,5 +189,14 @@ mod tests {
         assert_eq!(without_math(r"$\tau\le1\%$"), "τ≤1%");
         assert_eq!(without_math(r"$5\,s$"), "5 s");
         assert_eq!(without_math(r"$\frac{1}{4}$"), r"\frac{1}{4}");
+    }
+
+    #[test]
+    fn math_that_could_do_more_than_set_symbols_is_text() {
+        assert_eq!(escape(r"$\input{f}$"), r"\$\textbackslash{}input\{f\}\$");
+        for label in [r"$^^5cinput f$", r"$}\alpha{$", r"$\\input f$", r"$a\$", r"$\csname a$"] {
+            assert!(escape(label).starts_with(r"\$"), "{label}");
+        }
+        assert_eq!(escape(r#""a"?`"#), r"\texttt{\char34}a\texttt{\char34}?\textasciigrave{}");
     }
 }

@@ -98,6 +98,13 @@ pub(crate) struct RunOptions {
     pub(crate) screening: Option<Screening>,
 }
 
+fn warn_of_variant(option: &str) {
+    msf_support::note::warn_once(&format!(
+        "{option} does not fit the default search, so this run is of the variant diverse, which \
+         finds fewer defects and no growth; leave that out, or name a --variant"
+    ));
+}
+
 impl RunOptions {
     /// Reads a TOML file. Relative paths in it are relative to it.
     pub(crate) fn read(path: &Path) -> Result<Self, ConfigError> {
@@ -195,6 +202,7 @@ impl RunOptions {
         let gives_way = self.variant.is_none() && file.screening.is_some();
         let mut options = self.or(file);
         if gives_way && options.variant.is_some_and(|variant| !options.admits(variant)) {
+            warn_of_variant("--no-ladder or --generator");
             options.variant = Some(Variant::Diverse);
         }
         options
@@ -216,22 +224,30 @@ impl RunOptions {
 
     /// These options, and where they leave a key open, the default of a user's new run.
     pub(crate) fn with_defaults(self) -> Self {
+        if self.variant.is_none() {
+            self.find_option_of_diverse().into_iter().for_each(warn_of_variant);
+        }
+
         let defaults = self.unless_told(self.default_variant());
         self.or(defaults)
     }
 
     /// The search of a user's new run that names none.
     pub(crate) fn default_variant(&self) -> Variant {
-        // These steer `diverse`, and would have little effect on `work`. But `diverse` ignores
-        // added objectives.
-        let steers = self.crossover.or(self.mutation).is_some() || self.stagnation.is_some();
-        let has_objectives = self.added.as_ref().is_some_and(|it| !it.objectives.is_empty());
+        if self.find_option_of_diverse().is_some() { Variant::Diverse } else { Variant::Work }
+    }
 
-        if self.screens == Some(false) || (steers && !has_objectives) {
-            Variant::Diverse
-        } else {
-            Variant::Work
-        }
+    /// An option that is given, and that only `diverse` can follow.
+    fn find_option_of_diverse(&self) -> Option<&'static str> {
+        // `diverse` ignores added objectives.
+        let may_steer = self.added.as_ref().is_none_or(|it| it.objectives.is_empty());
+        let options = [
+            ("--no-ladder", self.screens == Some(false)),
+            ("--crossover", may_steer && self.crossover.is_some()),
+            ("--mutation", may_steer && self.mutation.is_some()),
+            ("--stagnation", may_steer && self.stagnation.is_some()),
+        ];
+        options.into_iter().find_map(|(option, is_given)| is_given.then_some(option))
     }
 
     /// Whether screening and generator leave room for a variant.

@@ -125,13 +125,13 @@ fn observed_runs_are_part_of_the_configuration() {
     assert_eq!((config.trace_max_lines, config.observe_soft_limit), (Some(7), Some(9)));
     assert_eq!(resolved(&config.to_toml().unwrap()), config);
     let other = settings("observe = { soft-limit = 8 }");
-    assert!(matches!(
+    std::assert_matches!(
         other.resuming(&config),
         Err(ConfigError::FixedOnResume { key: "observe.soft-limit" })
-    ));
+    );
     // A trace without lines would end every run at its first.
     let none = RunConfig::resolve(settings("trace = { max-lines = 0 }"));
-    assert!(matches!(none, Err(ConfigError::Range { key: "trace.max-lines", .. })));
+    std::assert_matches!(none, Err(ConfigError::Range { key: "trace.max-lines", .. }));
 }
 
 #[test]

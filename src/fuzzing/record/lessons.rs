@@ -112,6 +112,6 @@ mod tests {
         store.keep_until(None).unwrap();
         assert!(read_lessons(folder.path()).unwrap().is_empty());
         fs::write(folder.path().join(names::KNOWN), "{").unwrap();
-        assert!(matches!(LessonStore::open(folder.path()), Err(RecordError::Damaged { .. })));
+        std::assert_matches!(LessonStore::open(folder.path()), Err(RecordError::Damaged { .. }));
     }
 }

@@ -251,7 +251,7 @@ impl<'a> FuzzRun<'a> {
         let known = known.without_partial_counts(&self.setup);
         let evaluated = &*known.evaluated;
         // What cannot be written in the target's dialect was rejected on that ground.
-        let text = evaluated.bred.script.to_text(self.setup.dialect);
+        let text = evaluated.bred.script.to_file_text(self.setup.dialect);
         let (text, charged_seconds) = (text.unwrap_or_default(), Some(self.charge(&known)));
         let ranking = FirstRanking {
             coverage_score: self.score_now(evaluated),

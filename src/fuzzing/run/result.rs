@@ -31,7 +31,7 @@ impl FuzzRun<'_> {
                 let script = &member.bred().script;
                 // Members are valid, so the target read them, so they can be printed in its
                 // dialect.
-                let text = script.to_text(self.setup.dialect).unwrap_or_default();
+                let text = script.to_file_text(self.setup.dialect).unwrap_or_default();
                 (file_name(member), text)
             })
             .collect();

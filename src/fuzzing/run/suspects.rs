@@ -29,7 +29,10 @@ impl FuzzRun<'_> {
                 continue;
             }
             let bred = &evaluated.bred;
-            if suspicion != Suspicion::Crash && is_beyond_judgement(&bred.script) {
+            if suspicion != Suspicion::Crash
+                && !is_users_seed(bred)
+                && is_beyond_judgement(&bred.script)
+            {
                 continue;
             }
 

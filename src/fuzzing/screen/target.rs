@@ -4,8 +4,9 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::defects::oracle::model::asking_as;
-use crate::defects::oracle::worth::{ModelVerdict, model_in, verdict_within};
+use crate::defects::oracle::model::ask_for_models;
+use crate::defects::oracle::responses::{list_valid_responses, split_output};
+use crate::defects::oracle::worth::{ModelVerdict, check_models};
 use msf_smt::semantics::evaluate;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::evaluate::EvaluateError;
@@ -26,7 +27,9 @@ pub(super) struct TargetRun {
     pub(super) timed: Timed,
     /// Its count of work, if the solver has one and came to print it.
     pub(super) work: Option<u64>,
-    /// Whether it printed a model that satisfies the script.
+    /// What it has printed for each query.
+    pub(super) answers: Vec<Answer>,
+    /// Whether it printed a model for each query, and all of them hold.
     pub(super) model_holds: bool,
     pub(super) counters: BTreeMap<String, u64>,
     /// The breakpoints that it has hit.
@@ -62,7 +65,7 @@ pub(super) struct Step<'a> {
     pub(super) is_sampled: bool,
 }
 
-/// Runs the target with the question for a model.
+/// Runs the target with the question for each model.
 pub(super) fn run(
     target: &Solver,
     script: &Script,
@@ -70,7 +73,7 @@ pub(super) fn run(
     interrupt: &Interrupt,
 ) -> Result<TargetRun, EvaluateError> {
     let Step { limit, most_work, pause, counts, breakpoints, is_sampled } = step;
-    let asking = asking_as(script, &target.profile.model);
+    let asking = ask_for_models(script, &target.profile.model, &|_| true);
     let unsupported =
         undecided_operator(script, target).map(|operator| Answer::Unsupported(operator.to_owned()));
     let text = match unsupported
@@ -84,6 +87,7 @@ pub(super) fn run(
             return Ok(TargetRun {
                 timed: Timed { answer, ..Timed::skipped() },
                 work: None,
+                answers: Vec::new(),
                 model_holds: false,
                 counters: BTreeMap::new(),
                 blocks: Vec::new(),
@@ -100,47 +104,47 @@ pub(super) fn run(
         covering: breakpoints.map(|breakpoints| Covering { breakpoints, hit: &hit }),
         sampling: is_sampled.then_some(Sampling(&samples)),
     };
-    let (answer, run) = target.solve_watching(
-        &text,
-        &Limits::cpu(limit.as_secs_f64()),
-        watching,
-        interrupt,
-        options,
-    )?;
+    let (answer, run) =
+        target.solve_watching(&text, &Limits::for_models(limit), watching, interrupt, options)?;
     let output = run.stdout_text();
-    let work = output
-        .lines()
-        .rev()
-        .find_map(|line| line.strip_prefix("(:rlimit ")?.strip_suffix(')')?.parse().ok());
+    let work =
+        output.lines().rev().find_map(|line| line.strip_circumfix("(:rlimit ", ')')?.parse().ok());
     let counters =
         output.find("\n(:").filter(|_| counts).map_or_default(|at| statistics(&output[at..]));
     let has_used_up = work.zip(most_work).is_some_and(|(work, most)| work >= most);
-    let answer = if asking.is_some() && answer.is_refusal() {
+    let responses = list_valid_responses(&output);
+    let refuses_only_models = responses.len() == split_output(&output).1.len();
+    let answer = if asking.is_some() && answer.is_refusal() && refuses_only_models {
         without_model(target, &run, &output)
     } else {
         answer
     };
-    let (answer, model_holds) = match answer {
-        Answer::Interrupted => return Err(EvaluateError::Interrupted),
-        Answer::Unknown(_) | Answer::Rejected(_) if has_used_up => (Answer::Timeout, false),
-        Answer::Sat if asking.is_some() => {
-            match verdict_within(
-                model_in(&output),
-                script,
-                target.profile.dialect,
-                evaluate::Limits::SMALL,
-            ) {
-                ModelVerdict::Refuted(why) => {
-                    (Answer::InvalidModel(why.into_iter().next().unwrap_or_default()), false)
-                }
-                verdict => (Answer::Sat, verdict == ModelVerdict::Satisfies),
-            }
+
+    let has_ended = answer.is_solved() || answer.gives_up();
+    let models = match &asking {
+        Some(asking) if has_ended => {
+            check_models(asking, &responses, target.profile.dialect, evaluate::Limits::SMALL)
         }
-        answer => (answer, false),
+        _ => Vec::new(),
+    };
+    let model_holds = !models.is_empty()
+        && models.len() == responses.len()
+        && models.iter().all(|it| it.verdict == ModelVerdict::Satisfies);
+    let refutation = models.into_iter().find_map(|it| match it.verdict {
+        ModelVerdict::Refuted(lines) => lines.into_iter().next(),
+        _ => None,
+    });
+
+    let answer = match answer {
+        Answer::Interrupted => return Err(EvaluateError::Interrupted),
+        _ if let Some(why) = refutation => Answer::InvalidModel(why),
+        Answer::Unknown(_) | Answer::Rejected(_) if has_used_up => Answer::Timeout,
+        answer => answer,
     };
     Ok(TargetRun {
         timed: Timed::of(answer, &run),
         work,
+        answers: responses.into_iter().map(|it| it.answer).collect(),
         model_holds,
         counters,
         blocks: hit.take(),

@@ -63,7 +63,7 @@ fn parse_length(text: &str) -> anyhow::Result<f64> {
 }
 
 fn parse_points(text: &str) -> anyhow::Result<f64> {
-    let points = text.strip_suffix("pt").unwrap_or(text).parse::<f64>().ok();
+    let points = text.trim_suffix("pt").parse::<f64>().ok();
     points.filter(|it| (1.0..=100.0).contains(it)).context("expected points from 1 to 100")
 }
 

@@ -60,7 +60,7 @@ fn render_verdicts(compared: &Compared) -> Html {
 fn explain(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Opposite => "sat against unsat, or two optima",
-        Verdict::Wrong => "only one answers, and is refuted",
+        Verdict::Wrong => "an answer, model or optimum is refuted",
         Verdict::Crash => "one of the two crashes",
         Verdict::Lost => "only the reference answers",
         Verdict::Slower => "the target takes 3 times as long",
@@ -115,6 +115,7 @@ fn render_queries(compared: &Compared) -> Html {
             let known = if it.known { " (known)" } else { "" };
             Cell::tight(&format!("{}{known}", it.outcome.verdict))
         })
+        .column("number", |it| Cell::count(it.number as u64))
         .column("query", |it| Cell::html(html! { span.name { (it.name) } }))
         .column("target", |it| time(it.outcome.runs.as_ref().map(|runs| &runs.target)))
         .column("reference", |it| time(it.outcome.runs.as_ref().map(|runs| &runs.reference)))

@@ -19,7 +19,7 @@ const MOST_DOTS: usize = 2000;
 pub(in crate::report) fn figures(compared: &Compared) -> [Figure; 2] {
     let scored: Vec<(&Row, Pair<Option<f64>>)> =
         compared.queries.iter().filter_map(|row| Some((row, row.solving_seconds()?))).collect();
-    let solvers = compared.scores.both().map(|it| &*it.solver).map(compared.make_path_remover());
+    let solvers = compared.scores.both().map(|it| compared.remove_paths(&it.solver));
     let times = [0, 1].map(|side| scored.iter().map(|(_, it)| *it.both()[side]).collect());
     let unless_empty = |draw: &dyn Fn() -> Drawing| match scored[..] {
         [] => Err("No query that both solvers accept is settled yet.".to_owned()),
@@ -33,10 +33,10 @@ pub(in crate::report) fn figures(compared: &Compared) -> [Figure; 2] {
                   query lies on the dashed line of its solver's limit."
             .to_owned(),
         drawing: unless_empty(&|| draw_scatter(compared, &scored, &times)),
-        data: tabulate(compared, &scored),
+        data: tabulate(&scored),
     };
     let drawing = unless_empty(&|| draw_cdf(&solvers, &times, compared.limit_seconds));
-    [scatter, name_distribution(drawing, tabulate(compared, &scored))]
+    [scatter, name_distribution(drawing, tabulate(&scored))]
 }
 
 pub(in crate::report) fn distribution(matrix: &Matrix) -> Figure {
@@ -112,13 +112,11 @@ fn draw_scatter(compared: &Compared, scored: &[Scored<'_>], times: &[Times]) -> 
         chart.canvas.dot(dot, 1.9, Ink::Muted, 0.65);
     }
 
-    let remove_paths = compared.make_path_remover();
     for (row, times) in scored.iter().rev() {
         if let Some((shape, ink)) = choose_marker(row.outcome.verdict) {
             let runs = row.scored_runs().map(|it| it.both().map(Run::to_string));
             let [target, reference] = runs.unwrap_or_default();
-            let title =
-                format!("{}: target {target}, reference {reference}", remove_paths(&row.name));
+            let title = format!("{}: target {target}, reference {reference}", row.name_in_public());
             chart.marker(place(times), shape, 3.6, ink, &title);
         }
     }
@@ -141,11 +139,10 @@ fn draw_cdf(solvers: &[String], times: &[Times], limit: f64) -> Drawing {
 }
 
 /// The time of an unsolved query is empty.
-fn tabulate(compared: &Compared, scored: &[Scored<'_>]) -> Data {
-    let remove_paths = compared.make_path_remover();
+fn tabulate(scored: &[Scored<'_>]) -> Data {
     Data::default()
         .fill(scored)
-        .store("query", |(row, _)| remove_paths(&row.name))
+        .store("query", |(row, _)| &row.name)
         .store("verdict", |(row, _)| row.outcome.verdict)
         .store_some("target_seconds", |(_, times)| times.target)
         .store_some("reference_seconds", |(_, times)| times.reference)

@@ -59,7 +59,7 @@ fn a_folder_that_is_taken_is_left_alone() {
     run(&root, &config, &Options::default()).unwrap();
     let before = results(&root);
     let error = run(&root, &config, &Options::default()).unwrap_err();
-    assert!(matches!(error, FuzzRunError::Record(RecordError::Exists { .. })), "{error}");
+    std::assert_matches!(error, FuzzRunError::Record(RecordError::Exists { .. }), "{error}");
     assert!(error.to_string().contains("--resume"));
     assert_eq!(before, results(&root));
 }
@@ -71,5 +71,5 @@ fn a_file_in_the_way_is_a_write_error() {
     std::fs::write(&file, "x").unwrap();
     let error =
         run(&file.join("run"), &config("generations = 1"), &Options::default()).unwrap_err();
-    assert!(matches!(&error, FuzzRunError::Record(error) if error.is_write()), "{error}");
+    std::assert_matches!(&error, FuzzRunError::Record(error) if error.is_write(), "{error}");
 }

@@ -105,11 +105,9 @@ fn a_missing_record_is_named() {
     let text = read(&path("run"), "config.toml").replace("seed = 0", "seed = 1");
     std::fs::write(path("run").join("config.toml"), text).unwrap();
     let error = replay(&path("run"), &path("replay"), &Options::default()).unwrap_err();
-    assert!(
-        matches!(
-            error,
-            FuzzRunError::Record(RecordError::NotRecorded { id: 0, generation: 0, .. })
-        ),
+    std::assert_matches!(
+        error,
+        FuzzRunError::Record(RecordError::NotRecorded { id: 0, generation: 0, .. }),
         "{error}"
     );
     assert!(error.to_string().contains("a replay cannot run solvers"));

@@ -399,7 +399,7 @@ fn a_hunt_goes_on_or_says_why_it_cannot() {
         let read_findings = || {
             let files = left.contents("hunt/findings").into_iter().map(|(name, bytes)| {
                 let Ok(mut record) = serde_json::from_slice::<serde_json::Value>(&bytes) else {
-                    return (name, String::from_utf8_lossy(&bytes).into_owned());
+                    return (name, String::from_utf8_lossy_owned(bytes));
                 };
                 let defect = record["defect"].as_object_mut().expect("a finding");
                 defect.retain(|key, _| key != "times" && key != "commands");

@@ -17,16 +17,39 @@ pub(super) struct Literals {
     counts: BTreeMap<(&'static [u8], usize), usize>,
 }
 
-impl Literals {
-    /// `source` is what stands between a literal's quotes, in SMT-LIB 2.6.
-    pub(super) fn replace(&mut self, source: &str) -> String {
-        let mut old = Vec::new();
-        literal::read(source, Dialect::SmtLib26, &mut old);
+/// Whether a literal has too few different letters for a word, but more than a reducer leaves. It
+/// may be an address such as `10.0.0.1`, or a code.
+pub(super) fn is_short_value(source: &str) -> bool {
+    let code_points = read(source);
+    let letters = collect_letters(&code_points);
 
-        // Short words together can be an address or a date. A piece of a template may end within
-        // an escape, whose digits are no such words.
-        let letters = old.iter().filter(|&&it| is_in_word(it)).filter_map(|&it| char::from_u32(it));
-        let has_meaning = !is_meaningless(&letters.collect::<String>()) && !old.contains(&0x5C);
+    let is_plain =
+        letters.chars().all(|it| it == 'a' || it == 'b') || source == "0" || source == "1";
+    !is_plain && is_meaningless(&letters) && !may_end_in_escape(&code_points)
+}
+
+fn read(source: &str) -> Vec<u32> {
+    let mut code_points = Vec::new();
+    literal::read(source, Dialect::SmtLib26, &mut code_points);
+    code_points
+}
+
+fn collect_letters(code_points: &[u32]) -> String {
+    code_points.iter().filter(|&&it| is_in_word(it)).filter_map(|&it| char::from_u32(it)).collect()
+}
+
+/// A piece of a template may end within an escape, whose digits are no words.
+fn may_end_in_escape(code_points: &[u32]) -> bool {
+    code_points.contains(&u32::from(b'\\'))
+}
+
+impl Literals {
+    /// `source` is what stands between a literal's quotes, in SMT-LIB 2.6. Its short words are
+    /// replaced too if it `is_value`, or if they tell something together.
+    pub(super) fn replace(&mut self, source: &str, is_value: bool) -> String {
+        let old = read(source);
+        let has_meaning =
+            is_value || (!is_meaningless(&collect_letters(&old)) && !may_end_in_escape(&old));
 
         let mut new = Vec::with_capacity(old.len());
         for run in old.chunk_by(|&one, &other| is_in_word(one) && is_in_word(other)) {

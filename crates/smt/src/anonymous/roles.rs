@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use super::numbers::is_number;
 use crate::operator::perturbation::{OF_OWN_WORDS, is_built_in};
 use crate::smtlib::symbol::Symbol;
 
@@ -14,6 +15,7 @@ const RESERVED: &str = "! _ -> @ as let forall exists lambda choice match case p
 const NAMESPACES: &str = "bag char ff fp int nullable re real rel sep seq set str table tuple";
 const ATTRIBUTES: &str = ":named :pattern :no-pattern :qid :skolemid :weight :lblpos :lblneg \
     :fun-def :pool :inst-add-to-pool :skolem-add-to-pool :quant-inst-max-level";
+const INDEXED_BY_VALUES: &str = "re.loop re.^ divisible char";
 /// How the options end whose value is a file.
 const OF_FILES: [&str; 7] = ["file", "file_name", "channel", "log", "prefix", "out", ":err"];
 
@@ -24,6 +26,7 @@ pub(crate) enum Role {
     /// The keyword of an attribute that the user has made up.
     Attribute,
     Literal,
+    Number,
     /// A part of a command that only holds text.
     Dropped,
 }
@@ -59,6 +62,7 @@ pub(crate) fn assign_roles(words: &[&str]) -> Vec<Role> {
                 b'"' => Role::Literal,
                 _ if has_own_words || place == 1 => Role::Kept,
                 b':' if depth > 1 && !is_among(ATTRIBUTES, word) => Role::Attribute,
+                _ if is_value(command, place) => Role::Number,
                 _ if !is_symbol(word) || command[place - 1] == "_" => Role::Kept,
                 _ if has_namespace(name) && !bound.contains(name) => Role::Kept,
                 _ if *is_own.entry(name).or_insert_with(|| is_solvers_word(name)) => Role::Kept,
@@ -67,6 +71,22 @@ pub(crate) fn assign_roles(words: &[&str]) -> Vec<Role> {
         }
     }
     roles
+}
+
+/// Whether the word is a number that a term computes with. Widths and the like are none.
+fn is_value(command: &[&str], place: usize) -> bool {
+    let word = command[place];
+    if !is_number(word) {
+        return false;
+    }
+
+    match command[..place] {
+        _ if word.starts_with("bv") => command[place - 1] == "_",
+        [.., "_", name] => is_among(INDEXED_BY_VALUES, name),
+        [.., "_", name, index] if index != ")" => is_among(INDEXED_BY_VALUES, name),
+        [_, name, ..] => !is_among("push pop set-info declare-sort declare-datatypes", name),
+        _ => false,
+    }
 }
 
 fn depth_change(word: &str) -> i64 {

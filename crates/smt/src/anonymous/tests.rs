@@ -104,3 +104,35 @@ fn the_table_has_words_as_they_were_typed_and_messages_are_searched_for_them() {
     assert!(renaming.finds_word_in("(incomplete (owner 1))"));
     assert!(!renaming.finds_word_in("(incomplete x1)"));
 }
+
+#[test]
+fn numbers_keep_their_lengths_and_their_order_and_widths_stay() {
+    assert_eq!(
+        rename("(assert (< 7 20270109 19990101 (- 12.75) 1000 (mod x 4111111111111111)))"),
+        "(assert (< 7 10000002 10000001 (- 10.01) 1000 (mod a 1000000000000001)))"
+    );
+    assert_eq!(
+        rename("(assert (= ((_ extract 47 16) #x0000c0a80001) (_ bv4711 32) #xffffffff))"),
+        "(assert (= ((_ extract 47 16) #x000010000001) (_ bv1001 32) #xffffffff))"
+    );
+}
+
+#[test]
+fn only_the_values_that_a_defect_needs_stay_and_they_are_named() {
+    let text = r#"(assert (= "10.0.0.1" "CA" "ab" 4711 20270109 42))"#;
+    let mut all = Renaming::default();
+    all.rename_text(text);
+
+    let shows = |kept: &Values| {
+        let renamed = Renaming::keeping(kept).rename_text(text).expect("tokens");
+        Ok::<_, ()>(renamed.contains("10.0.0.1") && renamed.contains("42"))
+    };
+    let needed = find_needed_values(all.values(), shows).expect("no error").expect("it shows");
+
+    let mut renaming = Renaming::keeping(&needed);
+    let renamed = renaming.rename_text(text).expect("tokens");
+    assert_eq!(renamed.trim_end(), r#"(assert (= "10.0.0.1" "ab" "ab" 1001 10000001 42))"#);
+    assert_eq!(renaming.name_kept_values().as_deref(), Some(r#""10.0.0.1", 42"#));
+
+    assert_eq!(find_needed_values(all.values(), |_| Ok::<_, ()>(false)), Ok(None));
+}

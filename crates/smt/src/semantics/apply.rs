@@ -2,6 +2,8 @@
 
 mod arrays;
 mod bit_vectors;
+mod extensions;
+mod floats;
 mod integers;
 mod numbers;
 mod overflow;
@@ -10,15 +12,18 @@ mod regexes;
 mod sequences;
 mod strings;
 
+use std::mem::discriminant;
 use std::sync::{Arc, LazyLock};
 
 use num_bigint::BigInt;
 use num_rational::BigRational;
 
+pub(super) use strings::too_long;
+
 use super::evaluate::{Open, Outcome};
 use super::interpretation::Partial;
 use super::regex::Language;
-use super::value::{Array, BitVector, Sequence, Value};
+use super::value::{Array, BitVector, Float, RoundingMode, Sequence, Value};
 use super::work::Work;
 use crate::smtlib::signature::{Op, table};
 use crate::smtlib::symbol::Symbol;
@@ -73,6 +78,8 @@ static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
             "ArraysEx" => arrays::rule(name),
             "Strings" => strings::rule(name),
             "Sequences" => sequences::rule(name),
+            "FloatingPoint" => floats::rule(name),
+            "Extensions" => extensions::rule(name),
             _ => None,
         }
         .unwrap_or(Rule::Unsupported)
@@ -119,6 +126,13 @@ pub(super) fn equal(left: &Value, right: &Value, work: &Work) -> Result<bool, Op
         {
             pairs_equal(left.items.iter().zip(&right.items), work)
         }
+        (Value::Constructed(left), Value::Constructed(right))
+            if left.constructor == right.constructor =>
+        {
+            pairs_equal(left.fields.iter().zip(&right.fields), work)
+        }
+        // Such as an integer where a model should have a real.
+        _ if discriminant(left) != discriminant(right) => Err(Open::GaveUp("values of two sorts")),
         _ => Ok(false),
     }
 }
@@ -167,6 +181,8 @@ impl<'a> Call<'a> {
     argument_of_sort!(integer, Int, BigInt);
     argument_of_sort!(real, Real, BigRational);
     argument_of_sort!(bits, BitVector, BitVector);
+    argument_of_sort!(float, Float, Float);
+    argument_of_sort!(rounding_mode, RoundingMode, RoundingMode);
     argument_of_sort!(array, Array, Array);
     argument_of_sort!(text, String, [u32]);
     argument_of_sort!(language, Regex, Language);
@@ -183,7 +199,7 @@ impl<'a> Call<'a> {
         argument: fn(&Self, usize) -> Result<T, Open>,
         related: fn(&T, &T) -> bool,
     ) -> Outcome {
-        Ok(Value::Bool(self.all(argument)?.windows(2).all(|pair| related(&pair[0], &pair[1]))))
+        Ok(Value::Bool(self.all(argument)?.array_windows().all(|[one, next]| related(one, next))))
     }
 
     fn index(&self, position: usize) -> Result<u32, Open> {

@@ -3,6 +3,7 @@
 
 mod bounds;
 mod connective;
+mod datatypes;
 mod equality;
 mod extensionality;
 mod literal;
@@ -20,6 +21,7 @@ use crate::smtlib::script::Script;
 use crate::smtlib::symbol::Symbol;
 use crate::smtlib::term::{TermId, Terms};
 
+use datatypes::Datatypes;
 use scope::Scopes;
 use step::Task;
 use symbols::Symbols;
@@ -93,6 +95,7 @@ pub struct Evaluator<'a> {
     script: &'a Terms,
     interpretation: &'a Interpretation,
     symbols: Symbols<'a>,
+    datatypes: Datatypes,
     limits: Limits,
     work: Work,
     /// The outcomes of closed terms, by arena and number.
@@ -138,6 +141,7 @@ impl<'a> Evaluator<'a> {
             script: &script.terms,
             interpretation,
             symbols: Symbols::of(script),
+            datatypes: Datatypes::of(script),
             limits,
             work: Work::default(),
             closed: [vec![None; script.terms.len()], vec![None; interpretation.terms().len()]],

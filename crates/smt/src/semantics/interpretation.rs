@@ -213,7 +213,7 @@ impl Interpretation {
 }
 
 /// Whether the sort has a part that is of no theory.
-fn mentions_unknown(sort: Sort) -> bool {
+pub(super) fn mentions_unknown(sort: Sort) -> bool {
     let expression = sort.expression();
     !crate::smtlib::signature::table().sort_names().contains(&expression.name)
         || expression.arguments.iter().any(|&argument| mentions_unknown(argument))

@@ -42,6 +42,13 @@ pub fn concat<T: Clone>(parts: &[&[T]]) -> Result<Vec<T>, TooLong> {
     Ok(parts.concat())
 }
 
+/// Z3's `str.power`: the sequence, so many times.
+pub fn repeat<T: Clone>(sequence: &[T], count: usize) -> Result<Vec<T>, TooLong> {
+    let length = sequence.len().saturating_mul(count);
+    check_length(length)?;
+    Ok(sequence.iter().cycle().take(length).cloned().collect())
+}
+
 /// `str.len`.
 pub fn length<T>(sequence: &[T]) -> BigInt {
     BigInt::from(sequence.len())

@@ -2,7 +2,9 @@
 
 mod array;
 mod bit_vector;
+mod constructed;
 mod domain;
+mod float;
 mod write;
 
 use std::sync::Arc;
@@ -18,7 +20,10 @@ use crate::smtlib::symbol::Symbol;
 
 pub use array::Array;
 pub use bit_vector::BitVector;
+pub use constructed::Constructed;
 pub use domain::{Count, all_values, count, mentions_languages};
+pub(super) use float::scale;
+pub use float::{Float, Format, RoundingMode};
 
 /// A value of one sort.
 #[derive(Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Debug)]
@@ -38,6 +43,16 @@ pub enum Value {
     /// An element of an uninterpreted sort, by the name that a solver gave it: `A!val!0`,
     /// `@uc_A_0`, `@A_0`. Elements with different names are different.
     Abstract(Sort, Symbol),
+    Float(Arc<Float>),
+    RoundingMode(RoundingMode),
+    /// A value of a datatype.
+    Constructed(Arc<Constructed>),
+}
+
+impl From<Float> for Value {
+    fn from(number: Float) -> Self {
+        Value::Float(Arc::new(number))
+    }
 }
 
 /// A sequence: the sort of its items, which an empty one has too, and the items.
@@ -76,6 +91,9 @@ impl Value {
             Value::Array(array) => Sort::array(array.index_sort(), array.element_sort()),
             Value::Sequence(sequence) => Sort::new(Symbol::new("Seq"), &[], &[sequence.element]),
             Value::Abstract(sort, _) => *sort,
+            Value::Float(number) => number.format().sort(),
+            Value::RoundingMode(_) => Sort::named(Symbol::new("RoundingMode")),
+            Value::Constructed(value) => value.sort,
         }
     }
 
@@ -97,6 +115,8 @@ impl Value {
                 let array = Array::constant(index, element, Value::default_of(element)?);
                 Some(Value::Array(Arc::new(array)))
             }
+            ("FloatingPoint", indices, []) => Some(Float::zero(Format::of(indices)?, false).into()),
+            ("RoundingMode", [], []) => Some(Value::RoundingMode(RoundingMode::NearestEven)),
             ("Seq", [], &[element]) => Some(Value::sequence(element, Vec::new())),
             (name, [], _) if !table().sort_names().contains(&sort.expression().name) => {
                 Some(Value::Abstract(sort, Symbol::new(&format!("{name}!val!0"))))
@@ -118,7 +138,9 @@ impl Value {
     pub(super) fn bytes(&self) -> usize {
         let of_bits = |bits: u64| usize::try_from(bits / 8).unwrap_or(usize::MAX);
         match self {
-            Value::Bool(_) | Value::Regex(_) | Value::Abstract(..) => 0,
+            Value::Bool(_) | Value::Regex(_) | Value::Abstract(..) | Value::RoundingMode(_) => 0,
+            Value::Float(number) => of_bits(u64::from(number.format().width())),
+            Value::Constructed(value) => size_of_val(value.fields.as_slice()),
             Value::Int(number) => of_bits(number.bits()),
             Value::Real(number) => {
                 of_bits(number.numer().bits().saturating_add(number.denom().bits()))

@@ -131,6 +131,9 @@ fn add_weight(value: &Value, bytes: &mut u64, most: u64) {
         Value::Sequence(sequence) => {
             sequence.items.iter().for_each(|item| add_weight(item, bytes, most));
         }
+        Value::Constructed(value) => {
+            value.fields.iter().for_each(|field| add_weight(field, bytes, most));
+        }
         Value::Array(array) => {
             let parts = array.entries().keys().chain(array.entries().values());
             parts.chain([array.default()]).for_each(|part| add_weight(part, bytes, most));

@@ -172,7 +172,7 @@ impl<'a> Labelling<'a> {
         let mut sorted: Vec<u64> =
             colours.iter().zip(&used).filter(|(_, used)| **used).map(|(&c, _)| c).collect();
         sorted.sort_unstable();
-        let tied = sorted.windows(2).find(|pair| pair[0] == pair[1])?[0];
+        let tied = sorted.array_windows().find(|[one, next]| one == next)?[0];
         Some((0..colours.len()).filter(|&member| used[member] && colours[member] == tied).collect())
     }
 

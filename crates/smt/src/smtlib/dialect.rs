@@ -51,7 +51,7 @@ impl FromStr for Dialect {
     type Err = UnknownDialect;
 
     fn from_str(name: &str) -> Result<Self, Self::Err> {
-        let version = name.strip_prefix("smtlib-").unwrap_or(name);
+        let version = name.trim_prefix("smtlib-");
         match version {
             "2.0" => Ok(Dialect::SmtLib20),
             "2.5" => Ok(Dialect::SmtLib25),

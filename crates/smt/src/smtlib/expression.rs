@@ -35,6 +35,28 @@ pub fn expression_length(text: &str) -> Option<usize> {
     None
 }
 
+/// The texts of the children of the list that `text` begins with; `None` if it begins with none, or
+/// it does not end.
+pub fn children(text: &str) -> Option<Vec<&str>> {
+    let mut rest = skip_blanks(text.strip_prefix('(')?);
+    let mut found = Vec::new();
+    while !rest.starts_with(')') {
+        let length = expression_length(rest)?;
+        found.push(&rest[..length]);
+        rest = skip_blanks(&rest[length..]);
+    }
+    Some(found)
+}
+
+/// The text after the white space and comments that it begins with.
+fn skip_blanks(mut text: &str) -> &str {
+    loop {
+        text = text.trim_start();
+        let Some(comment) = text.strip_prefix(';') else { return text };
+        text = comment.split_once('\n').map_or("", |(_, rest)| rest);
+    }
+}
+
 /// The text without what stands between quotes in the expressions that it prints: what a solver
 /// says in words of its own, not in those of a script. Errors and `(:keyword …)` are its own words;
 /// so is what follows an expression that does not end.

@@ -112,7 +112,7 @@ impl Fragment {
             .collect::<OperatorSet>()
             .difference(&rejected);
         let all = theories.is_none();
-        let letters = logic.strip_prefix("QF_").unwrap_or(logic);
+        let letters = logic.trim_prefix("QF_");
         let functions = all || letters.contains("UF");
         // Every dialect but the standard's last is read by solvers whose characters are bytes.
         let unicode = dialects.iter().all(|&dialect| dialect == Dialect::SmtLib26);
@@ -393,7 +393,7 @@ const LETTERS: [(&str, &[&str]); 15] = [
 /// The theories of a logic; `None` for all of them (`ALL`, or a name that is not built like the
 /// standard's).
 fn theories_of(logic: &str) -> Option<Vec<&'static str>> {
-    let mut rest = logic.strip_prefix("QF_").unwrap_or(logic);
+    let mut rest = logic.trim_prefix("QF_");
     let mut theories = vec!["Core"];
     while !rest.is_empty() {
         let (letters, names) = LETTERS.iter().find(|(letters, _)| rest.starts_with(letters))?;

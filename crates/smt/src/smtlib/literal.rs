@@ -123,6 +123,7 @@ pub fn write(code_points: &[u32], dialect: Dialect, out: &mut String) -> Result<
         rest = &rest[1..];
         match u8::try_from(code_point) {
             Ok(b'"') => out.push_str(if dialect == Dialect::SmtLib20 { "\\\"" } else { "\"\"" }),
+            Ok(b'\\') if dialect == Dialect::SmtLib26 && is_beyond_alphabet(rest) => out.push('\\'),
             _ if dialect == Dialect::SmtLib26 => _ = write!(out, "\\u{{{code_point:x}}}"),
             Ok(byte) => _ = write!(out, "\\x{byte:02x}"),
             Err(_) => return Err(Unwritable(code_point)),
@@ -130,6 +131,14 @@ pub fn write(code_points: &[u32], dialect: Dialect, out: &mut String) -> Result<
     }
     out.push('"');
     Ok(())
+}
+
+/// Whether what follows a backslash is an escape only for a larger alphabet, as cvc5 can have one.
+/// Such a text stays as it was written, and so keeps its meaning for every alphabet.
+fn is_beyond_alphabet(after: &[u32]) -> bool {
+    let text: String = after.iter().take(9).filter_map(|&it| char::from_u32(it)).collect();
+    let digits = text.strip_prefix("u{").and_then(|it| it.split_once('}'));
+    digits.and_then(|(digits, _)| hexadecimal(digits)).is_some_and(|it| it > LARGEST_CODE_POINT)
 }
 
 /// Rewrites the string literals of a verbatim text (a command, the attributes of an annotation) for
@@ -244,5 +253,15 @@ mod tests {
         let mut out = String::new();
         assert_eq!(write(&[0xD800], Dialect::SmtLib26, &mut out), Ok(()));
         assert_eq!(write(&[0x100], Dialect::SmtLib25, &mut out), Err(Unwritable(0x100)));
+    }
+
+    #[test]
+    fn an_escape_beyond_the_standard_alphabet_is_written_as_it_was_read() {
+        let mut code_points = Vec::new();
+        read(r"\u{e0001}\u{5c}u{41}", Dialect::SmtLib26, &mut code_points);
+
+        let mut written = String::new();
+        write(&code_points, Dialect::SmtLib26, &mut written).expect("writable");
+        assert_eq!(written, r#""\u{e0001}\u{5c}u{41}""#);
     }
 }

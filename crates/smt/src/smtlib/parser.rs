@@ -35,7 +35,7 @@ use super::term::{TermId, Terms};
 pub(crate) use apply::is_array;
 pub use declaration::NamesInText;
 pub(crate) use declaration::is_declaration;
-pub use detect::detect;
+pub use detect::{detect, name_dialect};
 pub use error::ParseError;
 pub(crate) use number::is_of_reals;
 #[doc(hidden)]

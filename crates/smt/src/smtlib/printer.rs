@@ -51,6 +51,11 @@ impl Script {
     pub fn to_text(&self, dialect: Dialect) -> Result<String, PrintError> {
         print(self, dialect, &PrintOptions::default())
     }
+
+    /// The same for a user, who may copy it anywhere.
+    pub fn to_file_text(&self, dialect: Dialect) -> Result<String, PrintError> {
+        Ok(super::parser::name_dialect(self.to_text(dialect)?, dialect))
+    }
 }
 
 /// The assertions of a printed script on one line: the first, and as many more as fit into 100

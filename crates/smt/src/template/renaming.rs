@@ -26,6 +26,7 @@ impl Template {
                     Some(map_texts(word, |_, text| rename_around_digits(text, renaming)))
                 }
                 Role::Kept => Some(word.clone()),
+                Role::Number if is_varying => Some(word.clone()),
                 _ => renaming.replace(sample, role).map(|it| Word::plain(&it)),
             };
             words.extend(renamed.map(|it| it.within(word.in_loop)));

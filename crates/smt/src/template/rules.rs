@@ -150,7 +150,7 @@ impl Template {
 
         let mut holes: Vec<&Span> = (0..uses).map(|_| pick(rng, &inner)).collect::<Option<_>>()?;
         holes.sort_by_key(|it| it.start);
-        if holes.windows(2).any(|pair| pair[0].end > pair[1].start) {
+        if holes.array_windows().any(|[one, next]| one.end > next.start) {
             return None;
         }
 
@@ -279,7 +279,7 @@ fn lengthen_literal(literal: &str, rng: &mut FuzzRng) -> Word {
     let text = |text: &str| Part::Text(text.to_owned());
     let copies = |text: &str| Part::Copies { copies: text.to_owned() };
 
-    let Some(inside) = literal.strip_prefix('"').and_then(|it| it.strip_suffix('"')) else {
+    let Some(inside) = literal.strip_circumfix('"', '"') else {
         return match literal.split_once('.') {
             Some(_) => Word::of(vec![text(literal), copies("3")]),
             None if chance(rng, 0.25) => Word::of(vec![text("1"), copies("7")]),

@@ -109,7 +109,7 @@ impl Template {
 
     /// Whether no loop begins or ends within these words.
     pub(super) fn is_uniform(&self, span: &Span) -> bool {
-        self.words_of(span).windows(2).all(|pair| pair[0].in_loop == pair[1].in_loop)
+        self.words_of(span).array_windows().all(|[one, next]| one.in_loop == next.in_loop)
     }
 
     pub(super) fn is_outside_loops(&self, span: &Span) -> bool {

@@ -1,8 +1,9 @@
 //! Files that gzip, xz or zstd has compressed. Their names tell: `.gz`, `.xz` or `.zst`.
 
-use std::io::{self, BufReader, Read};
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 
+use flate2::bufread::GzDecoder;
 use lzma_rust2::XzReader;
 
 use super::invalid;
@@ -38,15 +39,55 @@ pub fn decompress<'a>(
     reader: impl Read + Send + 'a,
 ) -> io::Result<Box<dyn Read + Send + 'a>> {
     Ok(match Compression::of(file) {
-        Some(Compression::Gzip) => Box::new(flate2::read::MultiGzDecoder::new(reader)),
+        Some(Compression::Gzip) => Box::new(PaddedGzip::new(BufReader::new(reader))),
         Some(Compression::Xz) => {
             // A header may ask for a dictionary of 4 GiB. That of `xz -9` has 64 MiB.
             let kibibytes = (2 * MOST_BYTES / 1024) as u32;
             Box::new(XzReader::new_mem_limit(BufReader::new(reader), true, kibibytes))
         }
-        Some(Compression::Zstd) => Box::new(zstd::Decoder::new(reader)?),
+        Some(Compression::Zstd) => {
+            // `zstd --long=31` asks for a window of 2 GiB, of which only what is written gets pages.
+            let mut decoder = zstd::Decoder::new(reader)?;
+            decoder.window_log_max(31)?;
+            Box::new(decoder)
+        }
         None => Box::new(reader),
     })
+}
+
+/// The members of a gzip file. Zeros may follow each, as tapes and block devices add them.
+struct PaddedGzip<R>(Option<GzDecoder<R>>);
+
+impl<R: BufRead> PaddedGzip<R> {
+    fn new(reader: R) -> Self {
+        PaddedGzip(Some(GzDecoder::new(reader)))
+    }
+}
+
+impl<R: BufRead> Read for PaddedGzip<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        while let Some(member) = &mut self.0 {
+            let count = member.read(buffer)?;
+            if count > 0 || buffer.is_empty() {
+                return Ok(count);
+            }
+
+            let has_more = skip_zeros(member.get_mut())?;
+            self.0 = self.0.take().filter(|_| has_more).map(|it| GzDecoder::new(it.into_inner()));
+        }
+        Ok(0)
+    }
+}
+
+/// Says whether anything follows.
+fn skip_zeros(reader: &mut impl BufRead) -> io::Result<bool> {
+    loop {
+        let bytes = reader.fill_buf()?;
+        match bytes.iter().take_while(|&&it| it == 0).count() {
+            0 => return Ok(!bytes.is_empty()),
+            zeros => reader.consume(zeros),
+        }
+    }
 }
 
 /// The whole content of `file`, which `reader` has opened. More than [`MOST_BYTES`] are refused.
@@ -82,4 +123,27 @@ fn check_size(bytes: u64) -> io::Result<()> {
 /// The path without `.gz`, `.xz` or `.zst`.
 pub fn uncompressed_name(file: &Path) -> PathBuf {
     if Compression::of(file).is_some() { file.with_extension("") } else { file.to_owned() }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write;
+
+    use super::*;
+
+    #[test]
+    fn zeros_after_gzip_and_a_long_window_of_zstd_are_no_damage() {
+        let read = |name: &str, bytes: &[u8]| read_bytes(Path::new(name), bytes).ok();
+
+        let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+        gzip.write_all(b"ab").expect("memory");
+        let member = gzip.finish().expect("memory");
+        let padded = [&member[..], &member, &[0; 20_000]].concat();
+        assert_eq!(read("a.gz", &padded).as_deref(), Some(&b"abab"[..]));
+        assert_eq!(read("a.gz", &[&member[..], b"\0rest"].concat()), None);
+
+        // A frame that asks for a window of 2^31 bytes, with one raw block.
+        let long = b"\x28\xb5\x2f\xfd\x00\xa8\x11\x00\x00ab";
+        assert_eq!(read("a.zst", long).as_deref(), Some(&b"ab"[..]));
+    }
 }

@@ -134,10 +134,13 @@ mod tests {
     fn a_missing_file_is_no_error_but_one_that_cannot_be_read_is() {
         let folder = tempfile::tempdir().expect("a scratch folder");
         let path = folder.path().join("a.map");
-        assert!(matches!(load(&path), Ok(None)));
+        std::assert_matches!(load(&path), Ok(None));
         fs::write(&path, "not compressed").expect("a file");
-        assert!(matches!(load(&path), Err(CoverageError::Io { action: "decompress", .. })));
-        assert!(matches!(load(&path.join("below")), Err(CoverageError::Io { action: "open", .. })));
+        std::assert_matches!(load(&path), Err(CoverageError::Io { action: "decompress", .. }));
+        std::assert_matches!(
+            load(&path.join("below")),
+            Err(CoverageError::Io { action: "open", .. })
+        );
     }
 
     #[test]

@@ -167,7 +167,7 @@ impl CounterChannel {
                 "it has more translation units than the runtime can hold"
             }
             REGISTERED if problems & 4 != 0 => {
-                "some translation units were not compiled by GCC 12 to 15"
+                "some translation units were not compiled by GCC 12 to 16"
             }
             REGISTERED if problems != 0 => "the shared memory could not be written",
             REGISTERED if magic == MAGIC && image_length <= IMAGE_LIMIT => {
@@ -307,15 +307,13 @@ mod tests {
             (1, 0, "before its translation units had registered"),
             (REGISTERED, 1, "in a shared library"),
             (REGISTERED, 2, "more translation units than"),
-            (REGISTERED, 4, "not compiled by GCC 12 to 15"),
+            (REGISTERED, 4, "not compiled by GCC 12 to 16"),
             (REGISTERED, 8, "could not be written"),
         ];
         for (state, problems, why) in cases {
             let error = channel(MAGIC, state, problems, [0, 0]).header().err();
-            assert!(
-                matches!(error, Some(CoverageError::NotShared(told)) if told.contains(why)),
-                "{why}: {error:?}"
-            );
+            std::assert_matches!(error, Some(CoverageError::NotShared(told)) if told.contains(why),
+                "{why}: {error:?}");
         }
     }
 
@@ -326,8 +324,9 @@ mod tests {
             [(0, REGISTERED, 8), (MAGIC, 3, 8), (MAGIC, REGISTERED, IMAGE_LIMIT + 1)]
         {
             let error = channel(magic, state, 0, [0, length]).header().err();
-            assert!(
-                matches!(error, Some(CoverageError::Damaged(_))),
+            std::assert_matches!(
+                error,
+                Some(CoverageError::Damaged(_)),
                 "{magic} {state} {length}: {error:?}"
             );
         }

@@ -204,8 +204,8 @@ mod tests {
     fn sets_of_different_builds_are_not_mixed() {
         let mut one = Covered::nothing(1, [3, 1, 2]);
         for other in [Covered::nothing(2, [3, 1, 2]), Covered::nothing(1, [4, 1, 2])] {
-            assert!(matches!(one.merge(&other), Err(CoverageError::OtherBuild)));
-            assert!(matches!(one.beyond(&other), Err(CoverageError::OtherBuild)));
+            std::assert_matches!(one.merge(&other), Err(CoverageError::OtherBuild));
+            std::assert_matches!(one.beyond(&other), Err(CoverageError::OtherBuild));
         }
     }
 

@@ -14,9 +14,9 @@ pub enum CoverageError {
         path: PathBuf,
         source: std::io::Error,
     },
-    /// A notes or data file was written by another compiler version than GCC 12 to 15.
+    /// A notes or data file was written by another compiler version than GCC 12 to 16.
     #[error(
-        "{} was written by GCC {version}; only the formats of GCC 12 to 15 are known: build the \
+        "{} was written by GCC {version}; only the formats of GCC 12 to 16 are known: build the \
          solver with one of them",
         path.display()
     )]

@@ -35,7 +35,7 @@ pub struct Data {
 ///
 /// # Errors
 /// [`CoverageError::Corrupt`] for anything but a data file, [`CoverageError::Version`] for another
-/// compiler than GCC 12 to 15.
+/// compiler than GCC 12 to 16.
 pub fn read(bytes: &[u8], path: &Path) -> Result<Data, CoverageError> {
     let mut words = Words::new(bytes);
     // GCC does not write the unit's checksum into the notes, so only the stamp is of use.

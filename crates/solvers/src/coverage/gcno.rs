@@ -1,4 +1,4 @@
-//! Reader of `.gcno` notes files, in the format of GCC 12 to 15: the flow graph and lines of each
+//! Reader of `.gcno` notes files, in the format of GCC 12 to 16: the flow graph and lines of each
 //! function of a unit.
 
 use std::path::Path;
@@ -97,7 +97,7 @@ pub const IDENTITY_LENGTH: usize = 16;
 ///
 /// # Errors
 /// [`CoverageError::Corrupt`] for anything but a notes file, [`CoverageError::Version`] for another
-/// compiler than GCC 12 to 15.
+/// compiler than GCC 12 to 16.
 pub fn read_identity(bytes: &[u8], path: &Path) -> Result<Identity, CoverageError> {
     Words::new(bytes).header(KIND, path)
 }
@@ -308,7 +308,7 @@ mod tests {
     fn a_part_without_function_is_refused() {
         let mut bytes = header();
         bytes.extend(words(&[TAG_BLOCKS, 4, 3]));
-        assert!(matches!(read(&bytes, Path::new("x.gcno")), Err(CoverageError::Corrupt { .. })));
+        std::assert_matches!(read(&bytes, Path::new("x.gcno")), Err(CoverageError::Corrupt { .. }));
     }
 
     #[test]
@@ -328,7 +328,7 @@ mod tests {
         bytes.extend(words(&[TAG_BLOCKS, 4, 9, TAG_ARCS, 12, 0, 8, 0]));
         assert!(read(&bytes, Path::new("x.gcno")).is_ok());
         bytes.extend(words(&[TAG_BLOCKS, 4, 2]));
-        assert!(matches!(read(&bytes, Path::new("x.gcno")), Err(CoverageError::Corrupt { .. })));
+        std::assert_matches!(read(&bytes, Path::new("x.gcno")), Err(CoverageError::Corrupt { .. }));
     }
 
     proptest! {

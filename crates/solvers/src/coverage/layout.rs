@@ -94,7 +94,7 @@ pub(super) fn read(table: &[u8], image: u64, map: &CoverageMap) -> Result<Layout
         let name_length = words.word()? as usize;
         let functions = words.word()?;
         let name = String::from_utf8_lossy(words.take(name_length)?).into_owned();
-        let unit = index.find(stamp, name.strip_suffix(".gcda").unwrap_or(&name))?;
+        let unit = index.find(stamp, name.trim_suffix(".gcda"))?;
         for _ in 0..functions {
             let identity = [words.word()?, words.word()?, words.word()?, words.word()?];
             let start = words.counter()?;
@@ -160,7 +160,7 @@ mod tests {
             ("one function in two places", table(&[("one", 0), ("one", 16)])),
             ("overlapping", table(&[("one", 0), ("two", 8)])),
         ] {
-            assert!(matches!(read(&bytes, 32, &map), Err(CoverageError::Damaged(_))), "{what}");
+            std::assert_matches!(read(&bytes, 32, &map), Err(CoverageError::Damaged(_)), "{what}");
         }
     }
 
@@ -172,8 +172,9 @@ mod tests {
         for changed in 1..4 {
             let mut other = IDENTITY;
             other[changed] += 1;
-            assert!(
-                matches!(find_function(&map, unit, other), Err(CoverageError::Foreign { .. })),
+            std::assert_matches!(
+                find_function(&map, unit, other),
+                Err(CoverageError::Foreign { .. }),
                 "{other:?}"
             );
         }

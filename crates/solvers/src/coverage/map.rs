@@ -71,7 +71,7 @@ impl CoverageMap {
     ///
     /// # Errors
     /// [`CoverageError`] when there are no notes, or when one cannot be read or is not of GCC 12
-    /// to 15. A cache that cannot be written is only warned of.
+    /// to 16. A cache that cannot be written is only warned of.
     pub fn load_or_build(gcno_folder: &Path, cache_folder: &Path) -> Result<Self, CoverageError> {
         Self::load_or_build_with(gcno_folder, cache_folder, SourceFilter::Own)
     }

@@ -1,6 +1,6 @@
 //! Coverage of an instrumented solver: counters of a run → line counts → reward.
 //!
-//! A solver compiled by GCC 12 to 15 with `--coverage` counts arcs of its flow graphs. Its notes
+//! A solver compiled by GCC 12 to 16 with `--coverage` counts arcs of its flow graphs. Its notes
 //! (`.gcno`) say how arcs, blocks and source lines hang together; [`CoverageMap`] compiles them
 //! once into sparse rows, so that a run's counters become [`LineCounts`], equal to gcov's, within
 //! milliseconds and without the `gcov` tool.

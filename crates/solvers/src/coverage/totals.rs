@@ -144,9 +144,9 @@ mod tests {
             [lines, functions, branches].map(|share| (share.covered, share.total)),
             [(5, 6), (2, 2), (2, 4)]
         );
-        assert!(matches!(
+        std::assert_matches!(
             one.add_covered(&Covered::nothing(1, [1, 1, 1])),
             Err(CoverageError::OtherBuild)
-        ));
+        );
     }
 }

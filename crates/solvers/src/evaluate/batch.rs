@@ -148,7 +148,7 @@ mod tests {
     fn an_error_stops_the_batch_and_keeps_what_is_finished() {
         let (scores, result) =
             run(&Fake { vanished: Some(4), ..Fake::default() }, 1, &Interrupt::new());
-        assert!(matches!(result, Err(EvaluateError::Interrupted)));
+        std::assert_matches!(result, Err(EvaluateError::Interrupted));
         assert_eq!(scores.len(), 4);
     }
 

@@ -190,8 +190,8 @@ fn only_an_instrumented_target_has_counters_and_an_answer_beside_them() {
     let counters = observe.counters(&script, &interrupt).expect("it runs").expect("counters");
     let answered = observe.answered(&script, &interrupt).expect("it runs").expect("an answer");
     assert_eq!((answered.answer, answered.counters), (Answer::Sat, Some(counters)));
-    assert!(matches!(traces().counters(&script, &interrupt), Ok(None)));
-    assert!(matches!(traces().answered(&script, &interrupt), Ok(None)));
+    std::assert_matches!(traces().counters(&script, &interrupt), Ok(None));
+    std::assert_matches!(traces().answered(&script, &interrupt), Ok(None));
 }
 
 #[test]

@@ -337,7 +337,7 @@ pub fn check_sat_answers(run: &Run) -> Vec<Answer> {
 
 /// The reason in a response to `(get-info :reason-unknown)`.
 fn reason_unknown(line: &str) -> Option<&str> {
-    let reason = line.strip_prefix("(:reason-unknown")?.strip_suffix(')')?;
+    let reason = line.strip_circumfix("(:reason-unknown", ')')?;
     Some(reason.trim().trim_matches('"'))
 }
 

@@ -4,4 +4,4 @@
 use std::ops::RangeInclusive;
 
 /// The major versions. Keep in step with `counter_kinds` in `gcov-tools/shared_counters.h`.
-pub(crate) const MAJORS: RangeInclusive<u32> = 12..=15;
+pub(crate) const MAJORS: RangeInclusive<u32> = 12..=16;

@@ -256,7 +256,10 @@ impl Solver {
             command = command.env("GCOV_PREFIX", folder);
         }
         command.environment.extend(environment);
-        command.confine(profile.writable.iter().cloned().chain(data_folder))
+
+        let mut permissions = profile.permissions();
+        permissions.writable.extend(data_folder);
+        command.confine(permissions)
     }
 
     /// Solves the script `text`, which is in this solver's dialect.
@@ -404,7 +407,7 @@ fn with_epilogue(text: &str, epilogue: &str) -> String {
     }
 
     let text = text.trim_end();
-    let end = text.strip_suffix("(exit)").unwrap_or(text).len();
+    let end = text.trim_suffix("(exit)").len();
     let query = text.rfind("\n(check-sat").unwrap_or(end);
     let forgetting = ["\n(pop", "\n(push", "\n(reset", "\n(assert"].into_iter();
     let place = forgetting.filter_map(|it| Some(query + text[query..].find(it)? + 1)).min();

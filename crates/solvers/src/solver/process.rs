@@ -42,6 +42,7 @@ use brand::Brand;
 pub use breakpoints::{Breakpoints, Covering, RARE};
 use cgroup::Cgroup;
 pub use command::{Command, Limits, Observer};
+pub use confinement::{Permissions, describe_missing_confinement};
 pub use forked::servers_cpu_seconds;
 pub use group::Following;
 use group::Group;

@@ -141,6 +141,9 @@ pub struct Profile {
     /// Folders in which it may write beside its scratch folder, as a wrapper may need to.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub writable: Vec<PathBuf>,
+    /// Whether it may use the network, as a wrapper around a remote solver must.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub network: bool,
     /// Arguments that set the random seed, `{seed}`.
     #[serde(default)]
     pub seed: Vec<String>,
@@ -213,6 +216,9 @@ pub struct Profile {
 pub struct Since {
     /// The first version with the change.
     pub version: Version,
+    /// Whether releases lack this solver from then on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub gone: bool,
     pub source: Option<Source>,
     pub arguments: Option<Vec<String>>,
     pub seed: Option<Vec<String>>,
@@ -229,6 +235,10 @@ impl Profile {
         if self.family.is_empty() { &self.name } else { &self.family }
     }
 
+    pub fn permissions(&self) -> super::process::Permissions {
+        super::process::Permissions { writable: self.writable.clone(), network: self.network }
+    }
+
     /// The profile as it is for `version`: the changes up to it applied.
     #[must_use]
     pub fn at(&self, version: &Version) -> Profile {
@@ -236,6 +246,7 @@ impl Profile {
         for change in self.since.iter().filter(|change| change.version <= *version) {
             let Since {
                 version: _,
+                gone: _,
                 source,
                 arguments,
                 seed,
@@ -292,7 +303,7 @@ mod tests {
         );
         let newer = get("cvc4@1.8");
         assert_eq!((newer.dialect, newer.logics["QF_S"].as_str()), (Dialect::SmtLib26, "QF_SLIA"));
-        assert!(matches!(newer.source, Source::Debian { .. }));
+        std::assert_matches!(newer.source, Source::Debian { .. });
         assert_eq!(get("z3@4.8.10").dialect, Dialect::SmtLib25);
         assert_eq!(get("z3@4.8.11").dialect, Dialect::SmtLib26);
         for (plain, twin) in [("z3str3", "z3str3-gcov"), ("z3str3@4.8.11", "z3str3-gcov@4.8.11")] {

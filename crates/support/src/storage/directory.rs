@@ -266,7 +266,7 @@ mod tests {
     fn a_folder_with_anything_in_it_is_not_taken() {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("thesis.tex"), "x").unwrap();
-        assert!(matches!(RunDirectory::create(folder.path()), Err(RecordError::Exists { .. })));
+        std::assert_matches!(RunDirectory::create(folder.path()), Err(RecordError::Exists { .. }));
         assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
     }
 
@@ -298,6 +298,6 @@ mod tests {
     #[test]
     fn a_folder_without_a_configuration_is_no_run() {
         let folder = tempfile::tempdir().unwrap();
-        assert!(matches!(RunDirectory::open(folder.path()), Err(RecordError::NotARun { .. })));
+        std::assert_matches!(RunDirectory::open(folder.path()), Err(RecordError::NotARun { .. }));
     }
 }

@@ -77,7 +77,7 @@ pub fn is_all_ours(folder: &Path, is_ours: &dyn Fn(&str) -> bool) -> bool {
 fn is_own_file(path: &Path, is_ours: &dyn Fn(&str) -> bool) -> bool {
     let name = path.file_name().unwrap_or_default();
     let text = name.to_string_lossy();
-    let intended = text.strip_prefix('.').unwrap_or(&text).rsplit_once('.').unwrap_or_default().0;
+    let intended = text.trim_prefix('.').rsplit_once('.').unwrap_or_default().0;
 
     let has_our_name = is_ours(&text) || (is_unfinished(name, intended) && is_ours(intended));
     has_our_name && path.is_file() && !path.is_symlink()

@@ -44,7 +44,7 @@ pub(super) fn explain(
     let mut try_cures = |compared: &mut Compared, end| {
         interrupt.until(Some(end), |halt| {
             if cures == Progress::Cut {
-                cures = cures::find(compared, rounds, &builds.target, Speed::OfReference, halt)?;
+                cures = cures::find(compared, rounds, builds, Speed::OfReference, halt)?;
             }
 
             let trials = try_options(compared, rounds, &builds.target, &mut tried, halt)?;
@@ -57,7 +57,7 @@ pub(super) fn explain(
     let cures = try_cures(compared, deadline)?;
 
     let slow_cures = interrupt.until(Some(deadline), |halt| {
-        cures::find(compared, rounds, &builds.target, Speed::WithinLimit, halt)
+        cures::find(compared, rounds, builds, Speed::WithinLimit, halt)
     })?;
     Ok(triage.max(cures).max(slow_cures))
 }

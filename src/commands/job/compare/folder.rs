@@ -311,5 +311,8 @@ fn tabulate(compared: &Compared) -> Data {
         .store("notes", |it| it.outcome.notes.join("; "))
         .store_some("target_units", |it| it.outcome.runs.as_ref()?.target.sum_units())
         .store_some("reference_units", |it| it.outcome.runs.as_ref()?.reference.sum_units())
+        .store("number", |it| it.number)
+        .store_some("target_wrong", |it| it.outcome.wrong.target.as_ref())
+        .store_some("reference_wrong", |it| it.outcome.wrong.reference.as_ref())
         .finish()
 }

@@ -1,6 +1,7 @@
 //! The files of a comparison. Each is read when its turn comes, because all together may be larger
 //! than the memory.
 
+use std::collections::HashSet;
 use std::path::Path;
 
 use anyhow::{bail, ensure};
@@ -27,6 +28,31 @@ pub(super) struct Query {
 }
 
 impl Query {
+    /// A message with `…` for each number, and for each word that the query has. The names of the
+    /// `solvers` stay.
+    pub(super) fn blank_words(&self, message: &str, solvers: [&str; 2]) -> String {
+        let is_in_word = |it: char| it.is_alphanumeric() || !it.is_ascii();
+        let private: HashSet<&str> = self.text.split(|it| !is_in_word(it)).collect();
+
+        let mut public = String::new();
+        let mut rest = message;
+        while let Some(first) = rest.chars().next() {
+            let solver = solvers.into_iter().filter(|it| rest.starts_with(it)).max();
+            let word = rest.split(|it| !is_in_word(it)).next().unwrap_or_default();
+            let piece = solver.unwrap_or(&rest[..word.len().max(first.len_utf8())]);
+
+            let is_plain =
+                word.chars().all(|it| it.is_ascii_alphabetic()) && !private.contains(word);
+            public.push_str(if solver.is_some() || word.is_empty() || is_plain {
+                piece
+            } else {
+                "…"
+            });
+            rest = &rest[piece.len()..];
+        }
+        public
+    }
+
     /// Tells the outcome what was left out of the user's file, and in which line an error is.
     pub(super) fn complete(&self, outcome: &mut Outcome, path: &Path) {
         let (file, start) = find_origin(path);
@@ -80,5 +106,21 @@ pub(super) fn check_any_read(compared: &Compared) -> anyhow::Result<()> {
             bail!("no query can be read: {}", first.reason)
         }
         _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_message_for_others_has_no_word_and_no_number_of_the_query() {
+        let text = "(declare-const acme_owner Int)(assert (= acme_owner 4111))".to_owned();
+        let query =
+            Query { digest: String::new(), script: Script::new(), text, omissions: Vec::new() };
+
+        let message = "z3@5.5.0: sort mismatch for acme_owner at #x100f, née Müller";
+        let public = query.blank_words(message, ["z3@5.5.0", "z3@5.4.2"]);
+        assert_eq!(public, "z3@5.5.0: sort mismatch for …_… at #…, … …");
     }
 }

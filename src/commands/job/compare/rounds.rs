@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
+use sha2::{Digest, Sha256};
 
 use super::folder::Folder;
 use super::queries::Query;
@@ -17,8 +18,12 @@ use crate::defects::matrix::LeftOut;
 use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
+use crate::defects::oracle::results::CheckedResults;
+use crate::defects::oracle::role::Role;
 use crate::defects::results::ScriptFile;
+use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
+use msf_support::digest::half_of;
 use msf_support::isolate::isolated;
 use msf_support::note;
 use msf_support::order::Order;
@@ -125,7 +130,7 @@ impl Rounds<'_> {
         let state = Mutex::new(State {
             solvers: builds.map(|build| build.prover.name()),
             limit,
-            rows: self.files.iter().map(blank_row).enumerate().collect(),
+            rows: (0..self.files.len()).map(|place| (place, self.make_blank_row(place))).collect(),
             left_out: BTreeMap::new(),
             began: Instant::now(),
             report_after: FIRST_REPORT,
@@ -138,8 +143,7 @@ impl Rounds<'_> {
 
             let done = AtomicUsize::new(0);
             let run = |&place: &usize| {
-                let step =
-                    self.judge_file(&self.files[place], round, &comparer, builds, &reader)?;
+                let step = self.judge_file(place, round, &comparer, builds, &reader)?;
                 lock().take_in(place, step);
                 log.save_if_due()?;
 
@@ -158,7 +162,7 @@ impl Rounds<'_> {
 
     fn judge_file(
         &self,
-        file: &ScriptFile,
+        place: usize,
         round: Round,
         comparer: &Comparer<'_>,
         builds: Pair<&Build>,
@@ -168,6 +172,8 @@ impl Rounds<'_> {
             return Ok(Step::Interrupted);
         }
 
+        let file = &self.files[place];
+        let is_last_round = round == Round::Timing(comparer.limit);
         let work = || {
             let query = match queries::load(&file.best(), reader) {
                 Ok(query) => query,
@@ -175,16 +181,29 @@ impl Rounds<'_> {
                 Err(error) => return Ok(Step::Skipped(format!("{error:#}"))),
             };
             let compared = comparer.compare(&query.script, round);
-            let mut outcome = match compared.and_then(|it| self.check(it, &query, comparer, builds))
-            {
+            let check = |outcome: Outcome| match outcome.verdict {
+                Verdict::Unsettled if !is_last_round => Ok(outcome),
+                _ => self.check(outcome, &query, comparer, builds),
+            };
+            let mut outcome = match compared.and_then(check) {
                 Err(OracleError::Interrupted) => return Ok(Step::Interrupted),
                 outcome => outcome?,
             };
+            let names = comparer.solvers.both().map(|it| it.name());
+            let public_detail =
+                outcome.may_quote().then(|| query.blank_words(&outcome.detail, names));
             query.complete(&mut outcome, &file.best());
 
             let regression = outcome.is_regression();
             let known = regression && self.folder.known.has(&query.digest, outcome.verdict);
-            let row = Row { digest: query.digest, outcome, regression, known, ..blank_row(file) };
+            let row = Row {
+                digest: query.digest,
+                outcome,
+                regression,
+                known,
+                public_detail,
+                ..self.make_blank_row(place)
+            };
             Ok(Step::Judged(Box::new(row)))
         };
 
@@ -194,7 +213,8 @@ impl Rounds<'_> {
         })
     }
 
-    /// Checks an answer that only one solver gives, unless the folder has that check.
+    /// Checks the models, the optima and an answer that only one solver gives, unless the folder has
+    /// those checks.
     fn check(
         &self,
         mut outcome: Outcome,
@@ -202,10 +222,7 @@ impl Rounds<'_> {
         comparer: &Comparer<'_>,
         builds: Pair<&Build>,
     ) -> Result<Outcome, OracleError> {
-        if !outcome.needs_check() {
-            return Ok(outcome);
-        }
-
+        let Some(runs) = outcome.runs.clone() else { return Ok(outcome) };
         let Comparer { solvers, limit, judge, .. } = *comparer;
         let helpers: Vec<&dyn Prover> = self.helpers.iter().map(|it| it as &dyn Prover).collect();
         let names: Vec<&str> = helpers.iter().map(|it| it.name()).collect();
@@ -214,17 +231,44 @@ impl Rounds<'_> {
 
         let log = &self.folder.log;
         let checker = Checker { solvers, helpers: &helpers, limit, interrupt: judge.interrupt };
-        if let Some(check) = log.find_check(&of) {
-            outcome.apply_check(check);
-        } else if let Some(check) = checker.check(&query.script, &outcome)? {
-            log.add_check(of, check.clone());
-            outcome.apply_check(check);
+        if outcome.needs_check() {
+            if let Some(check) = log.find_check(&of) {
+                outcome.apply_check(check);
+            } else if let Some(check) = checker.check(&query.script, &outcome)? {
+                log.add_check(of.clone(), check.clone());
+                outcome.apply_check(check);
+            }
         }
+
+        let check_results = |role: Role| {
+            let answers = runs.get(role).list_answers();
+            if !answers.contains(&Answer::Sat) {
+                return Ok(CheckedResults::default());
+            }
+
+            let answers = half_of(Sha256::new_with_prefix(format!("{answers:?}")));
+            let of = format!(
+                "{} {} {names:?} {limit:?} {answers}",
+                query.digest,
+                builds.get(role).identity
+            );
+            let check = || checker.check_results(&query.script, role, runs.get(role));
+            log.find_results(&of)
+                .map_or_else(|| check().inspect(|it| log.add_results(of, it.clone())), Ok)
+        };
+        let (target, reference) =
+            rayon::join(|| check_results(Role::Target), || check_results(Role::Reference));
+
+        outcome.apply_results(
+            &Pair { target: target?, reference: reference? },
+            solvers.map(|it| it.name()),
+        );
         Ok(outcome)
     }
-}
 
-fn blank_row(file: &ScriptFile) -> Row {
-    let path = file.best();
-    Row { name: file.name.clone(), path: path.display().to_string(), file: path, ..Row::default() }
+    fn make_blank_row(&self, place: usize) -> Row {
+        let name = self.files[place].name.clone();
+        let file = self.files[place].best();
+        Row { number: place + 1, name, path: file.display().to_string(), file, ..Row::default() }
+    }
 }

@@ -8,8 +8,8 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::judge::{Source, Thresholds};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::growth::{PRIVATE_PROGRAM, PROGRAM};
-use crate::defects::reports::public::PRIVATE_NAMES;
-use msf_smt::anonymous::Renaming;
+use crate::defects::reports::public::{PRIVATE_NAMES, name_kept_values};
+use msf_smt::anonymous::{Renaming, find_needed_values};
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::installed::Solver;
 use msf_solvers::solver::process::Interrupt;
@@ -65,7 +65,7 @@ pub(super) fn make_programs(
     interrupt: &Interrupt,
 ) -> Result<Vec<(&'static str, String)>, OracleError> {
     let mut renaming = Renaming::default();
-    let renamed = growing.template.rename(&mut renaming);
+    drop(growing.template.rename(&mut renaming));
     if !renaming.has_met_words() {
         return Ok(vec![(PROGRAM, growing.template.python())]);
     }
@@ -75,7 +75,15 @@ pub(super) fn make_programs(
     let timer = SolverTimer { solvers, sampled: solvers[0], sampler, meter, interrupt };
 
     let mut files = vec![(PRIVATE_PROGRAM, growing.template.python())];
-    if growing.is_shown_by(&renamed, demand_at(limit), &timer)? {
+    let needed = find_needed_values(renaming.values(), |kept| {
+        let renamed = growing.template.rename(&mut Renaming::keeping(kept));
+        growing.is_shown_by(&renamed, demand_at(limit), &timer)
+    })?;
+
+    if let Some(needed) = needed {
+        let mut renaming = Renaming::keeping(&needed);
+        let renamed = growing.template.rename(&mut renaming);
+        name_kept_values(PROGRAM, &renaming);
         files.extend([(PROGRAM, renamed.python()), (PRIVATE_NAMES, renaming.table())]);
     }
     Ok(files)

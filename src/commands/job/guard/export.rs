@@ -164,10 +164,9 @@ impl Export {
                 found_in: test.found_in.as_ref().or(self.target.as_ref()),
                 good: version(self.good_version(test)),
                 bad: version(self.bad_version(test)),
-                interrupt,
+                check,
             };
-            let keeps_answers = test.keeps_answers_renamed(&answers, check)?;
-            let Some(fitted) = (if keeps_answers { fitting.fit()? } else { None }) else {
+            let Some(fitted) = fitting.fit()? else {
                 say!(
                     "warning: {} is left out, because it needs its own names or literals, which \
                      may be private",

@@ -40,7 +40,7 @@ impl FirstAssignment for Models<'_> {
         if said.timed.answer != Answer::Sat {
             return Ok((None, seconds));
         }
-        Ok((model::read(&said.model, "model", &script, self.prover.dialect()).ok(), seconds))
+        Ok((model::read(said.model(0), "model", &script, self.prover.dialect()).ok(), seconds))
     }
 }
 

@@ -68,15 +68,22 @@ impl<'a> Keeping<'a> {
         Ok(Keeping { hunt, check, display, store, folder, began: Instant::now(), saved: None })
     }
 
-    /// Goes on with the reductions that an earlier budget has paused.
-    pub(super) fn continue_reductions(&mut self, tally: &mut Tally) -> anyhow::Result<()> {
+    /// Goes on with the reductions that an earlier budget has paused. If no script is left to try,
+    /// they share the whole rest of the budget.
+    pub(super) fn continue_reductions(
+        &mut self,
+        tally: &mut Tally,
+        is_last: bool,
+    ) -> anyhow::Result<()> {
         let mut paused = self.store.findings().reports().to_vec();
         paused.retain(|it| it.progress.is_some() && !it.defect.unfinished);
 
-        for report in paused {
+        for (report, waiting) in paused.iter().zip((1..=paused.len() as u32).rev()) {
+            let one_in = if is_last { waiting } else { REDUCTION_ONE_IN };
             let left = self.hunt.args.budget.map(|budget| budget.saturating_sub(tally.spent()));
             if left != Some(Duration::ZERO) {
-                self.decide(tally, left, |jury| jury.resume(&report).map(Some))?;
+                let share = left.map(|left| left / one_in);
+                self.decide(tally, share, |jury| jury.resume(report).map(Some))?;
             }
         }
         Ok(())
@@ -85,7 +92,7 @@ impl<'a> Keeping<'a> {
     fn decide(
         &mut self,
         tally: &mut Tally,
-        left: Option<Duration>,
+        share: Option<Duration>,
         step: impl FnOnce(&mut Jury<'_>) -> anyhow::Result<Option<Fact>>,
     ) -> anyhow::Result<()> {
         let args = &self.hunt.args;
@@ -93,7 +100,7 @@ impl<'a> Keeping<'a> {
         jury.minimise = args.minimise;
         jury.storm = (args.storm.bounds(), args.seed);
         jury.is_generated = args.seeds.is_empty();
-        jury.left = left.map(|left| left / REDUCTION_ONE_IN);
+        jury.left = share;
 
         let fact = step(&mut jury)?;
         jury.count_in(tally);
@@ -133,7 +140,8 @@ impl Keeper for Keeping<'_> {
         left: Option<Duration>,
     ) -> anyhow::Result<()> {
         self.display.minimising(Some(&found));
-        let kept = self.decide(tally, left, |jury| {
+        let share = left.map(|left| left / REDUCTION_ONE_IN);
+        let kept = self.decide(tally, share, |jury| {
             jury.is_provisional = !is_counted;
             jury.examine(&found)
         });

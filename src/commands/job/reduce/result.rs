@@ -119,7 +119,7 @@ impl Workshop<'_> {
 }
 
 fn printed(script: &Script, dialect: Dialect) -> anyhow::Result<String> {
-    script.to_text(dialect).context("the result cannot be written in this dialect")
+    script.to_file_text(dialect).context("the result cannot be written in this dialect")
 }
 
 /// Replaces the file by the script.

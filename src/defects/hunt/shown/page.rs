@@ -16,7 +16,7 @@ use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::support::Support;
 use crate::defects::oracle::testimony::{CrashOn, Testimony};
 use msf_smt::smtlib::dialect::Dialect;
-use msf_smt::smtlib::parser::detect;
+use msf_smt::smtlib::parser::name_dialect;
 use msf_smt::smtlib::printer::PrintError;
 use msf_smt::smtlib::script::Script;
 use msf_solvers::solver::profile::SolverSpec;
@@ -41,9 +41,12 @@ impl Shown<'_> {
         };
         let is_about_model = match (self.finding.kind, testimony.crash()) {
             (FindingKind::Crash, Some((_, CrashOn::Model | CrashOn::Once))) => testimony.form.model,
-            (kind, _) => kind.is_about_model(),
+            (kind, _) => kind.is_about_model() || kind == FindingKind::WrongOptimum,
         };
-        let asking = is_about_model.then(|| prover.asking_for_model(&self.script)).flatten();
+        // A crash may have come before the answer to a single query was printed.
+        let is_asked = |query| testimony.says(query, "sat") || testimony.answers.len() <= 1;
+        let asking =
+            is_about_model.then(|| prover.add_model_questions(&self.script, &is_asked)).flatten();
         as_given(asking.as_ref().unwrap_or(&self.script), prover, testimony)
     }
 
@@ -132,11 +135,7 @@ fn written(script: &Script, dialect: Dialect, solver: Option<&str>) -> Result<St
     let text = script.to_text(dialect)?;
     let solver = solver.and_then(|it| SolverSpec::parse(it).ok());
     let text = tactic::asked(&text, solver.as_ref().and_then(SolverSpec::tactic)).into_owned();
-    if !text.contains('\\') || detect(&text) == dialect {
-        return Ok(text);
-    }
-    let version = dialect.name().trim_start_matches("smtlib-");
-    Ok(format!("(set-info :smt-lib-version {version})\n{text}"))
+    Ok(name_dialect(text, dialect))
 }
 
 #[cfg(test)]

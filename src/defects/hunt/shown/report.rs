@@ -170,7 +170,7 @@ fn commands(kind: FindingKind, testimony: &Testimony, dialect: Dialect) -> Vec<S
         }
         _ if kind.is_about_model() => {
             let mut lines = vec![command.clone()];
-            if matches!(testimony.verdict, ModelVerdict::Refuted(_)) {
+            if testimony.models.iter().any(|it| matches!(it.verdict, ModelVerdict::Refuted(_))) {
                 lines = vec![
                     format!("{command} > model.txt"),
                     format!(
@@ -190,12 +190,24 @@ fn commands(kind: FindingKind, testimony: &Testimony, dialect: Dialect) -> Vec<S
 fn worth(testimony: &Testimony) -> String {
     let fails = testimony.own_check.as_ref().is_some_and(|it| it.name() == "invalid-model");
     let checked = if fails { "; its own check fails" } else { "" };
-    let ours = match &testimony.verdict {
+    let describe = |verdict: &ModelVerdict| match verdict {
         ModelVerdict::None => "-",
         ModelVerdict::Satisfies => "holds",
         ModelVerdict::Refuted(_) => "does not hold",
         ModelVerdict::Open(_) => "undecided",
         ModelVerdict::Unreadable(_) => "unreadable",
     };
-    format!("{ours}{checked}")
+
+    // Of several, the first one that does not hold tells most.
+    let models = &testimony.models;
+    let wrong = models.iter().find(|it| testimony.has_wrong_model(it.query));
+    let open = || models.iter().find(|it| it.verdict != ModelVerdict::Satisfies);
+    match wrong.or_else(open) {
+        Some(it) if testimony.answers.len() > 1 => {
+            format!("query {}: {}{checked}", it.query + 1, describe(&it.verdict))
+        }
+        model => {
+            format!("{}{checked}", model.or(models.first()).map_or("-", |it| describe(&it.verdict)))
+        }
+    }
 }

@@ -289,7 +289,7 @@ fn every_place_gets_a_variable_but_one_for_a_regular_expression() {
         true
     });
     let arguments = core.terms.arguments(root);
-    assert!(matches!(core.terms.head(arguments[0]), Head::Constant(_)));
+    std::assert_matches!(core.terms.head(arguments[0]), Head::Constant(_));
     assert_eq!(arguments[1], regex);
 }
 

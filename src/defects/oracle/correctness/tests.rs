@@ -1,13 +1,18 @@
 //! Judgements over made-up testimonies.
 
 use super::*;
-use crate::defects::oracle::queries::query_in;
+use crate::defects::oracle::responses::Response;
 use crate::defects::oracle::scripted::Scripted;
+use crate::defects::oracle::worth::CheckedModel;
+use msf_smt::smtlib::script::Script;
 
 fn testimony(solver: &str, answer: &Answer, verdict: ModelVerdict) -> Testimony {
     let answers = if answer.is_solved() { vec![answer.name().to_owned()] } else { Vec::new() };
-    let said = Testimony::in_passing(&Scripted::new("", |_| Answer::Sat), answer.clone(), 0.1);
-    Testimony { solver: solver.to_owned(), answers, verdict, ..said }
+    let response = Response { answer: answer.clone(), text: "" };
+    let said =
+        Testimony::in_passing(&Scripted::new("", |_| Answer::Sat), &Script::new(), response, 0.1);
+    let models = vec![CheckedModel { query: 0, text: String::new(), verdict }];
+    Testimony { solver: solver.to_owned(), answers, models, ..said }
 }
 
 fn accused(truth: Truth, testimonies: &[Testimony]) -> Vec<(FindingKind, String)> {
@@ -114,6 +119,25 @@ fn an_incremental_script_is_judged_question_by_question() {
         accused(Truth::Unknown, &[wrong, other]),
         [(FindingKind::Disagreement, "other+wrong".to_owned())]
     );
+}
+
+#[test]
+fn a_model_decides_only_its_own_query() {
+    let of = |solver, answers: [&str; 2], query, verdict| Testimony {
+        answers: answers.map(str::to_owned).to_vec(),
+        models: vec![CheckedModel { query, text: String::new(), verdict }],
+        ..testimony(solver, &Answer::Sat, ModelVerdict::None)
+    };
+    let right = of("right", ["sat", "unsat"], 0, ModelVerdict::Satisfies);
+
+    let wrong_later = of("wrong", ["sat", "sat"], 1, refuted());
+    let findings = judge(Truth::Unknown, None, &[right.clone(), wrong_later]);
+    let found: Vec<_> = findings.iter().map(|it| (it.kind, it.query())).collect();
+    assert_eq!(found, [(FindingKind::SolutionUnsoundness, 1)]);
+
+    let wrong_before = of("wrong", ["sat", "unsat"], 0, refuted());
+    let expected = [(FindingKind::InvalidModel, "wrong".to_owned())];
+    assert_eq!(accused(Truth::Unknown, &[right, wrong_before]), expected);
 }
 
 #[test]

@@ -157,10 +157,8 @@ fn a_model_that_holds_by_our_evaluator_needs_no_other_solver() {
     else {
         panic!("refused")
     };
-    assert!(matches!(
-        &confirmed.verification,
-        Verification::ModelEvaluated { model } if model.values.len() == 1
-    ));
+    std::assert_matches!(&confirmed.verification,
+        Verification::ModelEvaluated { model } if model.values.len() == 1);
     let wrong =
         Fake { name: "reference", answer: |_| (Answer::Sat, 0.012, "sat\n((x \"abc\"))\n") };
     let Verdict::NotConfirmed(refused) = confirm_script(&Script::read(SCRIPT), &SLOW, &wrong, &[])
@@ -250,7 +248,7 @@ fn an_interrupted_confirmation_resumes_without_repeating_runs() {
         }
     };
     let first = confirmation.confirm(&undecided(), &[], &keep, Judge::new(&interrupt));
-    assert!(matches!(first, Err(OracleError::Interrupted)));
+    std::assert_matches!(first, Err(OracleError::Interrupted));
     let known = delivered.lock().expect("no panics").clone();
     let again = Mutex::new(0);
     let second = confirmation.confirm(

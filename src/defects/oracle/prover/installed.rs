@@ -4,9 +4,13 @@ use std::path::Path;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use super::{Form, ModelReply, OracleError, Prover, Question, Reply, Together, UNITS, one_by_one};
-use crate::defects::oracle::model::{asking_as, without_own_options};
+use super::{
+    Form, ModelReply, OracleError, Prover, Question, Reply, Together, UNITS,
+    add_only_model_question, one_by_one,
+};
+use crate::defects::oracle::model::{ask_for_models, without_own_options};
 use crate::defects::oracle::refusal::name_command;
+use crate::defects::oracle::responses::list_valid_responses;
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::outline::find_commands;
 use msf_smt::smtlib::script::Script;
@@ -118,29 +122,46 @@ impl Prover for InstalledProver {
         limit: Duration,
         interrupt: &Interrupt,
     ) -> Result<Together, OracleError> {
-        let texts: Result<Vec<String>, Answer> =
-            scripts.iter().map(|script| written::text_for(script, &self.solver)).collect();
+        let print = |script: &&Script| {
+            let asking = add_only_model_question(self, script);
+            written::text_for(asking.as_ref().unwrap_or(script), &self.solver)
+        };
+        let texts: Result<Vec<String>, Answer> = scripts.iter().map(print).collect();
         let (Ok(texts), true) = (texts, self.solver.profile.resets) else {
             return one_by_one(self, scripts, limit, interrupt);
         };
-        let mut answers: Vec<Option<Answer>> = vec![None; scripts.len()];
-        let (answer, run) = self.solver.solve(
-            &texts.join("(reset)\n"),
-            &Limits::cpu(limit.as_secs_f64()),
-            interrupt,
-        )?;
+
+        let options = RunOptions { model: true, ..RunOptions::default() };
+        let text = texts.join("(reset)\n");
+        let (answer, run) =
+            self.solver.solve_with(&text, &Limits::for_models(limit), interrupt, options)?;
         if answer == Answer::Interrupted {
             return Err(OracleError::Interrupted);
         }
-        for (place, line) in run.stdout_text().lines().take(scripts.len()).enumerate() {
-            let Some(answer) = Answer::said(line) else { break };
-            answers[place] = Some(answer);
-        }
+
+        let output = if run.truncated { String::new() } else { run.stdout_text() };
+        let responses = list_valid_responses(&output).into_iter();
+        let mut answers: Vec<_> =
+            responses.map(|it| Some((it.answer, it.text.to_owned()))).collect();
+        answers.resize(scripts.len(), None);
         Ok(Together { answers, seconds: run.cpu_seconds })
     }
 
-    fn asking_for_model(&self, script: &Script) -> Option<Script> {
-        asking_as(script, &self.solver.profile.model)
+    fn add_model_questions(
+        &self,
+        script: &Script,
+        is_asked: &dyn Fn(usize) -> bool,
+    ) -> Option<Script> {
+        ask_for_models(script, &self.solver.profile.model, is_asked)
+    }
+
+    fn print_models(
+        &self,
+        asking: &Script,
+        limit: Duration,
+        interrupt: &Interrupt,
+    ) -> Result<Reply, OracleError> {
+        self.run(&Question::new(asking, limit), Additions::Model, interrupt)
     }
 
     fn ask_for_model(
@@ -155,7 +176,8 @@ impl Prover for InstalledProver {
         for (script, plain) in
             std::iter::once((script, false)).chain(own_options_away.iter().map(|it| (it, true)))
         {
-            let asking = self.asking_for_model(script).map(|asking| (asking, Additions::Model));
+            let asking =
+                add_only_model_question(self, script).map(|asking| (asking, Additions::Model));
             for (script, additions) in asking.into_iter().chain([(script.clone(), Additions::None)])
             {
                 let question = Question::new(&script, limit);
@@ -231,7 +253,7 @@ impl Prover for InstalledProver {
 enum Additions {
     /// Nothing.
     None,
-    /// The question for a model behind the only other one, and what it needs before.
+    /// The questions for models, and what they need before.
     Model,
 }
 
@@ -260,16 +282,21 @@ impl InstalledProver {
                 return Ok(Reply { timed, command, output: String::new() });
             }
         };
-        let limits = Limits::cpu(limit.as_secs_f64());
+        let limits =
+            if model { Limits::for_models(limit) } else { Limits::cpu(limit.as_secs_f64()) };
         let options = RunOptions { seed, check_model, model, incremental, ..RunOptions::default() };
         let (answer, run) = self.solver.solve_with(&text, &limits, interrupt, options)?;
         if answer == Answer::Interrupted {
             return Err(OracleError::Interrupted);
         }
-        let stands = (model && answer.is_refusal())
+        let stands = (model && answer.is_refusal() && script.queries().nth(1).is_none())
             .then(|| Answer::before_refusal(&run, &self.solver.profile.crashes))
             .flatten();
-        let (mut answer, output) = stands.unwrap_or_else(|| (answer, run.stdout_text()));
+        let (mut answer, mut output) = stands.unwrap_or_else(|| (answer, run.stdout_text()));
+        // An error would hide that a part is missing, and the models would go to the wrong queries.
+        if model && run.truncated {
+            output.clear();
+        }
         if let Answer::Rejected(message) = &mut answer {
             *message = name_command(message, &text);
         }

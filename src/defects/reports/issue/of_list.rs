@@ -99,6 +99,7 @@ impl List {
                 .map(|printed| if printed.min(file) > reduced { file } else { printed }),
             is_reduced: defect.members.first().is_some_and(Member::is_reduced),
             is_fuzzed: defect.is_fuzzed,
+            memory: defect.cause.location.as_ref().and_then(|it| it.memory),
             fails_in_safe_mode: defect.cause.fails_in_safe_mode,
             confirmed: defect.confirmed.as_ref()?,
             machine: &self.target.machine,

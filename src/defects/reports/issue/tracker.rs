@@ -129,7 +129,7 @@ mod tests {
         ```
 
         - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
-        - Memory: 81 MB at most
+        - Memory: 81 MB when it was stopped
         - Command: `z3 instance.smt2`, with this script in that file
         - Command of bitwuzla@0.10.0: `bi instance.smt2`
         - Version: 5.4.1
@@ -156,7 +156,7 @@ mod tests {
         ```
 
         - Time: 5.0 s, 5.0 s, 5.0 s of CPU time until it ended or was stopped
-        - Memory: 81 MB at most
+        - Memory: 81 MB when it was stopped
         - Command: `cv instance.smt2`, with this script in that file
         - Command of bitwuzla@0.10.0: `bi instance.smt2`
 

@@ -102,10 +102,10 @@ fn luck_dismisses_the_script_of_a_search_but_not_that_of_a_user() {
     let lucky_reference: Rule = |it| slow_if(it.release == 4 || it.seed != 0);
 
     for rule in [unlucky_target, lucky_reference] {
-        assert!(matches!(attribute(AT, rule), Fact::Dismissed(Dismissal::Luck)));
+        std::assert_matches!(attribute(AT, rule), Fact::Dismissed(Dismissal::Luck));
 
         let of_user = Releases::new(rule).analyse(|it| as_users(it).attribute(&candidate(AT)));
-        assert!(matches!(of_user.fact, Fact::Diagnosed(_)));
+        std::assert_matches!(of_user.fact, Fact::Diagnosed(_));
     }
 }
 
@@ -113,7 +113,7 @@ fn luck_dismisses_the_script_of_a_search_but_not_that_of_a_user() {
 fn a_script_that_the_reference_answers_wrongly_is_dismissed() {
     let unsatisfiable = "(= (lambda ((i Int)) 0) (store (lambda ((i Int)) i) 0 0))";
     let fact = attribute(unsatisfiable, |it| slow_if(it.release == 4));
-    assert!(matches!(fact, Fact::Dismissed(Dismissal::WrongReference)), "{fact:?}");
+    std::assert_matches!(fact, Fact::Dismissed(Dismissal::WrongReference), "{fact:?}");
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn a_users_query_keeps_its_release_and_its_cure_and_another_defect_becomes_a_par
             entry.script().print().contains("bvmul") && entry.script().assertions().count() == 1
         );
         assert_eq!(entry.diagnosis(), Some(&of_query));
-        assert!(matches!(&reduced.parts[..], [other] if !other.print().contains("bvmul")));
+        std::assert_matches!(&reduced.parts[..], [other] if !other.print().contains("bvmul"));
     }
 }
 
@@ -241,7 +241,7 @@ fn a_script_on_which_the_target_gives_up_late_is_not_lost() {
     let fact = solvers
         .analyse(|it| Analysis { symptom: Symptom::GivesUp, ..it }.reduce(&candidate(AT)))
         .map(|it| it.fact);
-    assert!(matches!(fact, Some(Fact::Reduced(_))), "{fact:?}");
+    std::assert_matches!(fact, Some(Fact::Reduced(_)), "{fact:?}");
 }
 
 #[test]
@@ -269,7 +269,7 @@ fn a_script_is_reduced_whole_if_narrowing_has_dropped_an_option_that_it_needs() 
     assert!(entry.signature().expect("a signature").needs.is_empty());
 
     let fact = solvers.analyse(|it| it.reduce(&entry)).map(|it| it.fact);
-    assert!(matches!(fact, Some(Fact::Reduced(_))), "{fact:?}");
+    std::assert_matches!(fact, Some(Fact::Reduced(_)), "{fact:?}");
 }
 
 #[test]

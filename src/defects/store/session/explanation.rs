@@ -4,11 +4,15 @@ use std::path::Path;
 
 use super::Session;
 use crate::defects::explain::explainer::Explainer;
-use crate::defects::explain::{Advice, LONGEST_SAMPLE, Location, Query, WhereTime, variants};
+use crate::defects::explain::{
+    Advice, LONGEST_SAMPLE, Location, MemoryGrowth, Query, WhereTime, variants,
+};
 use crate::defects::matrix::{Matrix, Measure, Subject, Verdict};
 use crate::defects::oracle::comparison::Comparison;
 use crate::defects::oracle::judge::thresholds::{SHORTEST_LIMIT, clearly_within};
 use crate::defects::oracle::prover::Prover;
+use crate::defects::oracle::verification::are_independent;
+use crate::defects::store::analysis::SolverAccess;
 use crate::defects::store::entry::Entry;
 use crate::defects::store::event::Explained;
 use crate::defects::store::examine::{Error, Work};
@@ -29,6 +33,9 @@ impl Session {
             Location::of(script, target, reference, &self.sampler, limit, meter, interrupt)?
         };
         location.add_counters(script, target, meter, interrupt)?;
+        if let Some(run) = entry.confirmation().and_then(|it| it.target_runs().next()) {
+            location.memory = MemoryGrowth::measure(script, &self.target, run, self.judge(work))?;
+        }
 
         if let Some(signature) = entry.signature().filter(|it| !it.rewrites.is_empty()) {
             location.rewrites =
@@ -69,6 +76,7 @@ impl Session {
             explained.variants =
                 variants::run(script, &self.target, limit, work.threads, self.judge(work))?;
             explained.cures = self.find_cures(entry, work)?;
+            explained.agreeing = self.name_cured_target(&explained.cures);
             explained.fails_in_safe_mode = self.fails_in_safe_mode(entry, work)?;
         }
 
@@ -92,6 +100,13 @@ impl Session {
         let analysis = self.analysis_of(entry, work);
         let cures = analysis.find_cures(entry.reported(), signature, &functions, diagnosis)?;
         Ok(analysis.check_cures_on_query(entry, cures)?)
+    }
+
+    /// The target under its first cure, if its answer is evidence for the reference's.
+    pub(super) fn name_cured_target(&self, cures: &[String]) -> Option<String> {
+        let cure = cures.first()?;
+        are_independent(&self.target, self.any_reference())
+            .then(|| format!("{} with {cure}", self.target.name()))
     }
 
     /// `None` if the target has no safe mode, or that refuses the script. Safe mode takes other

@@ -15,7 +15,7 @@ use crate::defects::oracle::performance::{
 };
 use crate::defects::oracle::profile::SeedProfile;
 use crate::defects::oracle::prover::Prover;
-use crate::defects::oracle::verification::Verification;
+use crate::defects::oracle::verification::{Verification, Verified, Verifiers};
 use crate::defects::oracle::{OracleError, ledger};
 use crate::defects::reduce::property::Meter;
 use crate::defects::reports::Evidence;
@@ -129,6 +129,7 @@ impl Session {
             let matrix = self.run_other_versions(entry, work);
             explained.versions = Some(matrix).filter(|matrix| !matrix.rows.is_empty());
         }
+        explained.agreeing = self.name_cured_target(&explained.cures);
         Ok(Some(Fact::Explained(Box::new(explained))))
     }
 
@@ -246,15 +247,24 @@ impl Session {
             }
         }
 
-        let target = self.target.name();
-        let verification = match series {
-            Some(series) if series.has_target_said(answer.name()) => {
-                Verification::Agreed { by: format!("{target} at smaller sizes") }
+        let others = self.verifiers();
+        let verifiers = Verifiers { reference: self.reference(), others: &others, limit: quick };
+        let judge = self.judge(work).without_log();
+        let verification = match verifiers.verify_run(script, &runs[0], judge)? {
+            Verified::Yes(verification) => verification.without_values(),
+            Verified::Contradicted(found) => {
+                let contradictions = vec![*found];
+                let refusal = NotConfirmed { reason: Reason::Contradicted, runs, contradictions };
+                return Ok(Verdict::NotConfirmed(Box::new(refusal)));
             }
-            _ => Verification::Unverified,
+            Verified::Undecided if series.is_some_and(|it| it.has_target_said(answer.name())) => {
+                Verification::AtSmallerSizes
+            }
+            Verified::Undecided => Verification::Unverified,
         };
+
         Ok(Verdict::Confirmed(Box::new(Confirmed {
-            target: target.to_owned(),
+            target: self.target.name().to_owned(),
             reference: self.reference().name().to_owned(),
             failing: Failing::Slow,
             answer,

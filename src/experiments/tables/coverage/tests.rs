@@ -63,7 +63,10 @@ impl Experiment {
 #[test]
 fn arms_are_tabulated_from_what_they_covered() {
     let experiment = Experiment::new();
-    assert!(matches!(Tables::of(&experiment.folder), Err(ExperimentError::NothingFinished { .. })));
+    std::assert_matches!(
+        Tables::of(&experiment.folder),
+        Err(ExperimentError::NothingFinished { .. })
+    );
     for (run, lines) in [
         ("seeds/001", "#........."),
         ("seeds/002", "##........"),

@@ -45,8 +45,8 @@ pub(crate) fn distances(front: &[usize], objectives: &[impl AsRef<[f64]>]) -> Ve
         }
         distances[lowest] = f64::INFINITY;
         distances[highest] = f64::INFINITY;
-        for around in order.windows(3) {
-            distances[around[1]] += (value(around[2]) - value(around[0])) / range;
+        for &[below, member, above] in order.array_windows() {
+            distances[member] += (value(above) - value(below)) / range;
         }
     }
     distances

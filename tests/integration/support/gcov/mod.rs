@@ -36,21 +36,21 @@ pub(crate) fn compilers() -> Vec<Gcc> {
             .next()?
             .parse()
             .ok()
-            .filter(|major| (12..=15).contains(major))
+            .filter(|major| (12..=16).contains(major))
     };
     assert!(
         named.clone().all(|name| major(name).is_some()),
-        "MULSTRINGFUZZ_TEST_GCC names what is not GCC 12 to 15"
+        "MULSTRINGFUZZ_TEST_GCC names what is not GCC 12 to 16"
     );
     let mut found: Vec<Gcc> = Vec::new();
-    for name in ["g++", "g++-12", "g++-13", "g++-14", "g++-15"].into_iter().chain(named) {
+    for name in ["g++", "g++-12", "g++-13", "g++-14", "g++-15", "g++-16"].into_iter().chain(named) {
         if let Some(major) =
             major(name).filter(|major| found.iter().all(|other| other.major != *major))
         {
             found.push(Gcc { compiler: name.to_owned(), major });
         }
     }
-    assert!(!found.is_empty(), "the tests need GCC 12 to 15: run scripts/requirements.sh --tests");
+    assert!(!found.is_empty(), "the tests need GCC 12 to 16: run scripts/requirements.sh --tests");
     found
 }
 

@@ -61,7 +61,7 @@ pub(super) struct Rule {
 /// The sorts of a fragment's logic, `Bool` first.
 pub(super) fn kinds(fragment: &Fragment) -> Vec<SortLeaves> {
     let logic = fragment.logic.as_str();
-    let letters = logic.strip_prefix("QF_").unwrap_or(logic);
+    let letters = logic.trim_prefix("QF_");
     let named = |name| Sort::named(Symbol::new(name));
     let has = |part: &str| letters.contains(part);
     // Each with whether it has variables.

@@ -17,7 +17,7 @@ fn printed(recipe: &dyn Recipe, slot: u32) -> String {
 /// The assertions of a script, without `(assert ` and its parenthesis.
 fn assertions(recipe: &dyn Recipe) -> Vec<String> {
     let text = printed(recipe, 0);
-    let inner = |line: &str| Some(line.strip_prefix("(assert ")?.strip_suffix(')')?.to_owned());
+    let inner = |line: &str| Some(line.strip_circumfix("(assert ", ')')?.to_owned());
     text.lines().filter_map(inner).collect()
 }
 

@@ -22,7 +22,7 @@ fn asserting(assertion: &str) -> Script {
 /// The text of the last assertion, without `(assert ` and its parenthesis.
 fn assertion(script: &Script) -> String {
     let text = script.print_as(Dialect::SmtLib25);
-    let line = text.lines().rev().find_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'));
+    let line = text.lines().rev().find_map(|line| line.strip_circumfix("(assert ", ')'));
     line.expect("an assertion").to_owned()
 }
 

@@ -117,7 +117,7 @@ fn arity(attribute: &str, start: usize) -> Result<Arity, (usize, String)> {
         .filter(|rest| rest.starts_with(char::is_whitespace))
         .ok_or_else(wrong)?;
     let number = number.trim();
-    let digits = number.strip_suffix('+').unwrap_or(number);
+    let digits = number.trim_suffix('+');
     let least: usize = digits.parse().map_err(|_| wrong())?;
     Ok(least..=if number.ends_with('+') { usize::MAX } else { least })
 }

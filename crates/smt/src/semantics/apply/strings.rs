@@ -60,6 +60,6 @@ fn text(result: Result<Vec<u32>, TooLong>) -> Outcome {
 }
 
 /// What a result that would be too long is.
-pub(super) fn too_long(_: TooLong) -> Open {
+pub(in crate::semantics) fn too_long(_: TooLong) -> Open {
     Open::GaveUp("a string or sequence that is too long")
 }

@@ -149,10 +149,10 @@ fn sizes_are_bounded() {
     let wide = [Value::bits(8, 1)];
     let op = table().resolve("repeat", &[1 << 20], &[wide[0].sort()]).unwrap().0;
     let Rule::Strict(repeat) = rule(op) else { panic!("repeat has semantics") };
-    assert!(matches!(
+    std::assert_matches!(
         repeat(&Call { op, indices: &[1 << 20], arguments: &wide, work: &Work::default() }),
         Err(Open::GaveUp(_))
-    ));
+    );
 }
 
 #[test]

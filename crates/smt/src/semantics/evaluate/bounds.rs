@@ -70,8 +70,8 @@ fn comparisons(op: &str, arguments: &[TermId], holds: bool, found: &mut Vec<Comp
         ("distinct", false) => (Equal, false),
         _ => return,
     };
-    for pair in arguments.windows(2) {
-        let (left, right) = if swapped { (pair[1], pair[0]) } else { (pair[0], pair[1]) };
+    for &[one, next] in arguments.array_windows() {
+        let (left, right) = if swapped { (next, one) } else { (one, next) };
         found.push(Comparison { left, relation, right });
     }
 }

@@ -38,11 +38,14 @@ pub(super) fn all_distinct(outcomes: &[Outcome], work: &Work) -> Outcome {
     let mut known: Vec<&Value> = outcomes.iter().flatten().collect();
     work.pay_for_reading(known.iter().copied())?;
     known.sort_unstable();
-    if known.windows(2).any(|pair| pair[0] == pair[1]) {
+    if known.array_windows().any(|[one, next]| one == next) {
         return Ok(Value::Bool(false));
     }
     // Only such values may be equal although they are written differently.
-    if matches!(known.first(), Some(Value::Array(_) | Value::Sequence(_) | Value::Regex(_))) {
+    let has_forms = |it: &&Value| {
+        matches!(it, Value::Array(_) | Value::Sequence(_) | Value::Regex(_) | Value::Constructed(_))
+    };
+    if known.iter().any(has_forms) {
         for (position, left) in known.iter().enumerate() {
             for right in &known[position + 1..] {
                 work.take_steps(1)?;
@@ -61,5 +64,5 @@ pub(super) fn all_distinct(outcomes: &[Outcome], work: &Work) -> Outcome {
 pub(super) fn has_twins(arguments: &[TermId]) -> bool {
     let mut sorted = arguments.to_vec();
     sorted.sort_unstable();
-    sorted.windows(2).any(|pair| pair[0] == pair[1])
+    sorted.array_windows().any(|[one, next]| one == next)
 }

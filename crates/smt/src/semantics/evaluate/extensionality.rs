@@ -12,7 +12,7 @@ const MOST_INDICES: u64 = 64;
 impl Evaluator<'_> {
     /// Whether some two of these terms are arrays that provably differ, which refutes `=`.
     pub(super) fn any_arrays_differ(&mut self, arrays: &[TermId]) -> bool {
-        arrays.windows(2).any(|pair| self.arrays_differ(pair[0], pair[1]))
+        arrays.array_windows().any(|[one, next]| self.arrays_differ(*one, *next))
     }
 
     /// Whether every two of these terms are arrays that provably differ, which proves `distinct`.

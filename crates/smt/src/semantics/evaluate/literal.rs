@@ -63,7 +63,11 @@ mod tests {
         ] {
             let zeros = vec![u32::from(b'0'); most + 1];
             assert!(literal(kind, &zeros[..most], Sort::UNKNOWN).is_ok(), "{most}");
-            assert!(matches!(literal(kind, &zeros, Sort::UNKNOWN), Err(Open::GaveUp(_))), "{most}");
+            std::assert_matches!(
+                literal(kind, &zeros, Sort::UNKNOWN),
+                Err(Open::GaveUp(_)),
+                "{most}"
+            );
         }
     }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use num_bigint::BigInt;
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::super::interpretation::LAMBDA;
+use super::super::interpretation::{LAMBDA, mentions_unknown};
 use super::super::value::{Value, all_values};
 use super::bounds::{Comparison, Relation, necessary};
 use super::{Arena, DEEPEST_NESTING, Evaluator, Open, Outcome};
@@ -180,8 +180,8 @@ impl Evaluator<'_> {
         }
         let values = self.interpretation.values().into_iter().map(|(_, value)| value);
         found.extend(values.filter(|value| value.sort() == sort).cloned());
-        // An element of an uninterpreted sort is none of its own accord.
-        found.extend(Value::default_of(sort).filter(|value| !matches!(value, Value::Abstract(..))));
+        // A made-up element of an uninterpreted sort or a datatype may be none of the model's.
+        found.extend(Value::default_of(sort).filter(|_| !mentions_unknown(sort)));
         let mut candidates: Vec<Value> = found.into_iter().take(MOST_CANDIDATES).collect();
         if sort == Sort::INT {
             let around = |value: &Value| match value {

@@ -32,6 +32,8 @@ pub(super) enum Task {
     Branches { term: TermId, place: Option<u32>, why: Open },
     /// The outcomes of a `let`'s values are there.
     Bind { term: TermId, place: Option<u32> },
+    /// The outcome of the term that a `match` takes apart is there.
+    Match { term: TermId, place: Option<u32> },
     /// Close a scope: the outcome stays.
     CloseScope,
     /// Leave a function's body: the outcome stays.
@@ -62,6 +64,7 @@ impl Evaluator<'_> {
                 self.tasks.extend([Task::Keep { term, place }, Task::CloseScope]);
                 self.tasks.extend(terms.arguments(term).last().map(|&body| Task::Visit(body)));
             }
+            Task::Match { term, place } => self.choose_case(term, place),
             Task::CloseScope => self.scopes().close(),
             Task::Return => drop(self.contexts.pop()),
             Task::Keep { term, place } => {
@@ -126,7 +129,7 @@ impl Evaluator<'_> {
             }
             Head::Annotation(_) => return self.visit_first(arguments, Task::Keep { term, place }),
             Head::Forall | Head::Exists => self.quantifier(term),
-            Head::Match => unsupported("match"),
+            Head::Match => return self.visit_first(&arguments[..1], Task::Match { term, place }),
             Head::Binder(name) => Err(Open::Unsupported(name)),
             Head::Application => unsupported("a term that is applied"),
             Head::Bound(_) => return,
@@ -197,7 +200,9 @@ impl Evaluator<'_> {
                     }
                 }
 
-                let outcome = self.verbatim(text, terms.sort(term), outcomes);
+                let sort = terms.sort(term);
+                let of_datatype = self.datatypes.apply_written(text, sort, &outcomes);
+                let outcome = of_datatype.unwrap_or_else(|| self.verbatim(text, sort, outcomes));
                 self.found(term, place, outcome);
             }
             _ => self.outcomes.push(Err(Open::GaveUp("a term without arguments"))),
@@ -314,6 +319,17 @@ impl Evaluator<'_> {
             Defined::Ambiguously => return self.found(term, place, Err(Open::Unsupported(name))),
             Defined::Not => {}
         }
+
+        // Z3's models define a selector on the values of other constructors.
+        let of_datatype = self.datatypes.apply(name, expected, &outcomes);
+        if let Some(outcome) = of_datatype.filter(|_| !self.symbols.is_declared(name))
+            && (outcome != Err(Open::Free)
+                || outcomes[0].is_err()
+                || !self.is_modelled(name, sorts))
+        {
+            return self.found(term, place, outcome);
+        }
+
         let is_overloaded = self.symbols.is_overloaded(name);
         let key = if is_overloaded { name_overload(name, sorts, expected) } else { name };
         match self.interpretation.function(key) {
@@ -340,6 +356,12 @@ impl Evaluator<'_> {
                 None => self.found(term, place, Err(Open::Silent(name))),
             },
         }
+    }
+
+    /// Whether the interpretation defines a function with parameters of these sorts.
+    fn is_modelled(&self, name: Symbol, sorts: &[Sort]) -> bool {
+        matches!(self.interpretation.function(name), Some(Function::Body { parameters, .. })
+            if parameters.iter().map(|(_, sort)| sort).eq(sorts))
     }
 
     /// Goes on with the body of a function. Its arguments may be open: perhaps the body does not

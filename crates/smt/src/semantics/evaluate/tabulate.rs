@@ -250,6 +250,6 @@ mod tests {
         let defined = "(define-fun c () (Array Int Bool) ((as const (Array Int Bool)) (= RNE RTZ)))\
                        (assert (select c 3))";
         let namesake = "(define-fun c ((j Int)) (Array Int Bool) (lambda ((i Int)) (< i 12)))";
-        assert!(matches!(under(defined, namesake), Err(Open::Unsupported(_))));
+        std::assert_matches!(under(defined, namesake), Err(Open::Unsupported(_)));
     }
 }

@@ -288,7 +288,7 @@ fn large_domains_are_decided_by_what_is_found() {
 #[test]
 fn what_has_no_semantics_is_said_by_name() {
     let float = "(fp.isNaN ((_ to_fp 8 24) RNE 1.0))";
-    assert!(matches!(outcome(float), Err(Open::Unsupported(_))), "{:?}", outcome(float));
+    std::assert_matches!(outcome(float), Err(Open::Unsupported(_)), "{:?}", outcome(float));
 }
 
 #[test]

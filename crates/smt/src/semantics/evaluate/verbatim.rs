@@ -4,8 +4,11 @@
 use std::sync::Arc;
 
 use num_bigint::BigUint;
+use num_traits::ToPrimitive;
 
+use super::super::apply::too_long;
 use super::super::interpretation::Function;
+use super::super::sequence;
 use super::super::value::{Array, BitVector, Value};
 use super::literal::{MOST_DIGITS, TOO_WIDE};
 use super::{Evaluator, Open, Outcome};
@@ -15,7 +18,7 @@ use crate::smtlib::symbol::Symbol;
 
 /// The function in `(_ as-array f)`.
 pub(in crate::semantics) fn array_function(text: Symbol) -> Option<Symbol> {
-    let name = text.as_str().strip_prefix("(_ as-array")?.strip_suffix(')')?.trim();
+    let name = text.as_str().strip_circumfix("(_ as-array", ')')?.trim();
     Some(Symbol::new(name.trim_matches('|')))
 }
 
@@ -35,6 +38,11 @@ impl Evaluator<'_> {
         mut outcomes: Vec<Outcome>,
     ) -> Outcome {
         let unsupported = Err(Open::Unsupported(text));
+        if let ("str.power" | "seq.power", [word, count]) = (text.as_str(), &outcomes[..]) {
+            let value = self.repeat(&word.clone()?, &count.clone()?).unwrap_or(unsupported)?;
+            return self.with_room(value);
+        }
+
         let Some(inside) = text.as_str().strip_prefix('(') else {
             // A name that nothing declares.
             return Err(Open::Silent(Symbol::new(text.as_str().trim_matches('|'))));
@@ -75,6 +83,22 @@ impl Evaluator<'_> {
         }
     }
 
+    /// Z3's models have long words as powers.
+    fn repeat(&self, word: &Value, count: &Value) -> Option<Outcome> {
+        let Value::Int(count) = count else { return None };
+        let count = count.to_usize()?;
+
+        let repeated = match word {
+            Value::String(text) => sequence::repeat(text, count).map(|it| Value::String(it.into())),
+            Value::Sequence(list) => {
+                sequence::repeat(&list.items, count).map(|it| Value::sequence(list.element, it))
+            }
+            _ => return None,
+        };
+        let pay = |value| self.work.pay_for_reading([&value]).map(|()| value);
+        Some(repeated.map_err(too_long).and_then(pay))
+    }
+
     /// The array of the values of a function of the interpretation, as Boolector's models give
     /// arrays.
     pub(in crate::semantics) fn model_array(&mut self, name: Symbol) -> Outcome {
@@ -98,6 +122,7 @@ impl Evaluator<'_> {
 mod tests {
     use super::*;
     use crate::semantics::interpretation::Interpretation;
+    use crate::smtlib::dialect::Dialect;
     use crate::smtlib::script::Script;
 
     #[test]
@@ -117,5 +142,18 @@ mod tests {
         ] {
             assert_eq!(evaluator.verbatim(Symbol::new(text), sort, Vec::new()), expected, "{text}");
         }
+    }
+
+    #[test]
+    fn a_model_may_have_a_long_word_as_a_power() {
+        let script = "(declare-const s String)(declare-const q (Seq Int))\
+                      (assert (= (str.len s) 60001))(assert (= (seq.nth q 2999) 2))";
+        let model = r#"((define-fun s () String (str.++ "b" (str.power "ab" 30000)))
+                        (define-fun q () (Seq Int) (seq.power (seq.unit 2) 3000)))"#;
+        let script = Script::read(script);
+        let given = crate::semantics::model::read(model, "", &script, Dialect::SmtLib26).unwrap();
+
+        let outcomes = super::super::tests::evaluate_assertions(&script, &given);
+        assert_eq!(outcomes, vec![Ok(Value::Bool(true)); 2]);
     }
 }

@@ -181,6 +181,7 @@ fn elements_of(value: &Value, elements: &mut BTreeSet<(Symbol, Sort)>) {
         Value::Sequence(sequence) => {
             sequence.items.iter().for_each(|value| elements_of(value, elements));
         }
+        Value::Constructed(value) => value.fields.iter().for_each(|it| elements_of(it, elements)),
         _ => {}
     }
 }

@@ -163,7 +163,7 @@ fn a_replacement_that_would_be_too_long_is_refused() {
     let mut bench = Bench::default();
     let by = vec![0x61; crate::semantics::sequence::MAX_LENGTH];
     let refused = bench.pool.replace_all(&word("ab"), Regex::ALLCHAR, &by, &mut Budget::default());
-    assert!(matches!(refused, Err(ReplaceError::TooLong(_))), "{refused:?}");
+    std::assert_matches!(refused, Err(ReplaceError::TooLong(_)), "{refused:?}");
 }
 
 #[test]

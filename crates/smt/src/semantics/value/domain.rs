@@ -12,7 +12,7 @@ pub enum Count {
     Finite(u64),
     /// Infinitely many, or so many that nobody lists them.
     Large,
-    /// An uninterpreted sort: the interpretation decides.
+    /// It may be small: an uninterpreted sort, a datatype, or a sort of floating point.
     Unknown,
 }
 
@@ -33,6 +33,8 @@ pub fn count(sort: Sort) -> Count {
             (Count::Unknown, _) | (_, Count::Unknown) => Count::Unknown,
             _ => Count::Large,
         },
+        // They are finite, but nobody lists them.
+        ("FloatingPoint" | "RoundingMode", ..) => Count::Unknown,
         _ if table().sort_names().contains(&sort.expression().name) => Count::Large,
         _ => Count::Unknown,
     }

@@ -6,9 +6,9 @@ use num_traits::{One, Signed};
 use rustc_hash::FxHashMap;
 
 use super::super::regex::{Form, Language};
-use super::{Array, Sequence, Value};
+use super::{Array, Constructed, Float, Sequence, Value};
 use crate::smtlib::dialect::Dialect;
-use crate::smtlib::printer::print_term;
+use crate::smtlib::printer::{print_term, spell_symbol};
 use crate::smtlib::signature::table;
 use crate::smtlib::sort::Sort;
 use crate::smtlib::symbol::Symbol;
@@ -43,6 +43,9 @@ impl Value {
             Value::Array(array) => stores(terms, array, self.sort()),
             Value::Sequence(sequence) => concatenation(terms, sequence, self.sort()),
             Value::Abstract(sort, name) => terms.constant(*name, *sort),
+            Value::Float(number) => float(terms, number),
+            Value::RoundingMode(mode) => operator(terms, mode.name(), &[]),
+            Value::Constructed(value) => construction(terms, value),
         }
     }
 }
@@ -85,6 +88,23 @@ fn real(terms: &mut Terms, value: &BigRational) -> TermId {
         operator(terms, "/", &[numerator, denominator])
     };
     if value.is_negative() { operator(terms, "-", &[quotient]) } else { quotient }
+}
+
+fn float(terms: &mut Terms, number: &Float) -> TermId {
+    let parts = number.split().map(|bits| Value::BitVector(bits).term(terms));
+    operator(terms, "fp", &parts)
+}
+
+fn construction(terms: &mut Terms, value: &Constructed) -> TermId {
+    let fields: Vec<TermId> = value.fields.iter().map(|field| field.term(terms)).collect();
+    let name = spell_symbol(value.constructor.as_str());
+
+    // The fields need not tell the parameters of the sort.
+    if value.sort.expression().arguments.is_empty() {
+        verbatim(terms, &name, value.sort, &fields)
+    } else {
+        verbatim(terms, &format!("(as {name} {})", value.sort), value.sort, &fields)
+    }
 }
 
 fn verbatim(terms: &mut Terms, text: &str, sort: Sort, arguments: &[TermId]) -> TermId {

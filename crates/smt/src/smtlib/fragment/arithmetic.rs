@@ -124,8 +124,9 @@ mod tests {
             "(< (* 2 x) y)",
         ];
         for assertion in beyond {
-            assert!(
-                matches!(admits("QF_IDL", assertion), Err(Violation::NoDifference(_))),
+            std::assert_matches!(
+                admits("QF_IDL", assertion),
+                Err(Violation::NoDifference(_)),
                 "{assertion}"
             );
             assert_eq!(admits("QF_LIA", assertion), Ok(()), "{assertion}");

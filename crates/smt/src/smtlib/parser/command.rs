@@ -100,6 +100,7 @@ impl Parser<'_> {
         let after = self.lexer.position();
         let declares = match name {
             "declare-sort" => Self::declare_sort,
+            "declare-type-var" | "declare-sort-parameter" => Self::declare_sort_parameter,
             "define-sort" => Self::define_sort,
             "declare-datatypes" | "declare-codatatypes" => Self::declare_datatypes,
             "declare-datatype" | "declare-codatatype" => Self::declare_datatype,
@@ -175,9 +176,14 @@ impl Parser<'_> {
 
     fn declaration(&mut self, constant: bool) -> Parsed<Command> {
         let (name, token) = self.name("the name to declare")?;
+        let start = self.lexer.position();
         let parameters = if constant { Vec::new() } else { self.sorts_of_list()? };
         let sort = self.sort()?;
-        self.declare(name, token, &parameters, sort)?;
+
+        match self.read_polymorphic(start, constant)? {
+            Some(function) => self.declare_function(name, token, function)?,
+            None => self.declare(name, token, &parameters, sort)?,
+        }
         Ok(Command::Declare(Declaration { name: self.scope.symbol(name), parameters, sort }))
     }
 

@@ -6,10 +6,11 @@ use rustc_hash::FxHashSet;
 use super::super::dialect::Dialect;
 use super::super::lexer::{Token, TokenKind};
 use super::super::script::{Command, Script};
+use super::super::signature::MAX_VARIABLES;
 use super::super::sort::Sort;
 use super::super::symbol::Symbol;
 use super::error::{Fault, Parsed};
-use super::scope::{Meaning, SortMeaning};
+use super::scope::{Function, Meaning, SortMeaning};
 use super::{ParseOptions, Parser};
 
 /// Whether a command of this name, which we do not know, declares something.
@@ -67,6 +68,50 @@ impl Parser<'_> {
         Ok(())
     }
 
+    pub(super) fn declare_sort_parameter(&mut self) -> Parsed<()> {
+        let name = Symbol::new(self.symbol("the name of the sort parameter")?);
+        self.has_sorts = true;
+        self.scope.set_sort(name, SortMeaning::Parameter);
+        Ok(())
+    }
+
+    /// Reads the sorts of a declaration again from `start`, if sort parameters are among them.
+    pub(super) fn read_polymorphic(
+        &mut self,
+        start: usize,
+        is_constant: bool,
+    ) -> Parsed<Option<Function>> {
+        if !self.has_sorts || is_constant {
+            return Ok(None);
+        }
+
+        let end = self.lexer.position();
+        let mut variables = Vec::new();
+        self.lexer.seek(start);
+        while self.lexer.position() < end {
+            let token = self.token()?;
+            let name = Symbol::new(self.text(token).trim_matches('|'));
+            let is_parameter = matches!(self.scope.sort(name), Some(SortMeaning::Parameter));
+            if is_parameter && !variables.contains(&name) && variables.len() < MAX_VARIABLES {
+                variables.push(name);
+            }
+        }
+        if variables.is_empty() {
+            return Ok(None);
+        }
+
+        self.lexer.seek(start);
+        self.token()?;
+        let mut parameters = Vec::new();
+        while let Some(token) = self.next_item()? {
+            parameters.push(self.sort_pattern(token, &variables, 0)?);
+        }
+
+        let token = self.token()?;
+        let result = self.sort_pattern(token, &variables, 0)?;
+        Ok(Some(Function { variables: variables.len(), ..Function::plain(parameters, result) }))
+    }
+
     pub(super) fn define_sort(&mut self) -> Parsed<()> {
         let name = Symbol::new(self.symbol("the name of the sort")?);
         self.expect(TokenKind::LeftParenthesis, "'(' and the sort's parameters")?;
@@ -82,7 +127,7 @@ impl Parser<'_> {
     pub(super) fn symbols_of_list(&mut self) -> Parsed<Vec<Symbol>> {
         let mut symbols = Vec::new();
         while let Some(token) = self.next_item()? {
-            if symbols.len() == super::super::signature::MAX_VARIABLES {
+            if symbols.len() == MAX_VARIABLES {
                 return Err(Fault::new(
                     token.start,
                     "another parameter",

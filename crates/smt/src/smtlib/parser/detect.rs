@@ -5,6 +5,8 @@ use super::super::lexer::{Lexer, TokenKind};
 use super::super::signature::table;
 use super::super::symbol::Symbol;
 
+const VERSION: &str = ":smt-lib-version";
+
 /// The dialect of `text`: what `(set-info :smt-lib-version V)` says; else the dialect of the first
 /// operator that only one of them has (`str.to.int` is 2.5, `Concat` 2.0, `str.to_int` 2.6); else
 /// 2.6.
@@ -17,7 +19,7 @@ pub fn detect(text: &str) -> Dialect {
         let word = &text[token.start as usize..token.end as usize];
         match token.kind {
             TokenKind::End => return spelled.unwrap_or_default(),
-            TokenKind::Keyword => version_follows = word == ":smt-lib-version",
+            TokenKind::Keyword => version_follows = word == VERSION,
             TokenKind::Decimal if version_follows => match word {
                 "2.0" => return Dialect::SmtLib20,
                 "2.5" => return Dialect::SmtLib25,
@@ -28,6 +30,23 @@ pub fn detect(text: &str) -> Dialect {
             _ => version_follows = false,
         }
     }
+}
+
+/// The text of a file. It names its dialect if that decides what its escapes mean, so that a copy
+/// means the same wherever it lies.
+pub fn name_dialect(text: String, dialect: Dialect) -> String {
+    let is_evident =
+        || detect(&text) == dialect && (dialect == Dialect::SmtLib26 || text.contains(VERSION));
+    if !text.contains('\\') || is_evident() {
+        return text;
+    }
+
+    let version = dialect.name().trim_prefix("smtlib-");
+    let command = format!("(set-info {VERSION} ");
+
+    // The script may have been read in another dialect, and name that.
+    let rest: String = text.split_inclusive('\n').filter(|it| !it.starts_with(&command)).collect();
+    format!("{command}{version})\n{rest}")
 }
 
 /// The one dialect in which the word is an operator's spelling.

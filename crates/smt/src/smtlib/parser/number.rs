@@ -15,8 +15,7 @@ const OF_REALS: [&str; 20] = [
 
 /// Whether a logic has real arithmetic, and no theory with integers.
 pub(crate) fn is_of_reals(logic: &str) -> bool {
-    let theories =
-        ["QF_", "A", "UF"].iter().fold(logic, |rest, part| rest.strip_prefix(part).unwrap_or(rest));
+    let theories = ["QF_", "A", "UF"].iter().fold(logic, |rest, part| rest.trim_prefix(part));
     ["LRA", "NRA", "RDL"].contains(&theories)
 }
 

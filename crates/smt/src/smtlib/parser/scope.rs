@@ -50,6 +50,8 @@ impl Function {
 pub(super) enum SortMeaning {
     /// `declare-sort` or a datatype, with this arity.
     Declared(usize),
+    /// `declare-sort-parameter`. In a function's declaration it stands for every sort.
+    Parameter,
     /// `define-sort`, with this arity and this pattern over its parameters.
     Defined(usize, SortPattern),
 }

@@ -129,6 +129,7 @@ impl Parser<'_> {
         if indices.is_empty() {
             let arity = match self.scope.sort(name) {
                 None => None,
+                Some(SortMeaning::Parameter) => Some(0),
                 Some(SortMeaning::Declared(arity) | SortMeaning::Defined(arity, _)) => Some(*arity),
             };
             if arguments.is_empty() && self.bare_parametric.contains(&name) {
@@ -143,7 +144,9 @@ impl Parser<'_> {
                 ));
             }
             match self.scope.sort(name) {
-                Some(SortMeaning::Declared(_)) => return Ok(applied(name, arguments)),
+                Some(SortMeaning::Declared(_) | SortMeaning::Parameter) => {
+                    return Ok(applied(name, arguments));
+                }
                 Some(SortMeaning::Defined(_, pattern)) => {
                     return Ok(substituted(pattern, &arguments));
                 }

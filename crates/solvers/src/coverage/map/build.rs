@@ -44,7 +44,7 @@ pub(super) fn list(folder: &Path) -> Result<Vec<NotesFile>, CoverageError> {
         let limited = file.by_ref().take(IDENTITY_LENGTH as u64).read_to_end(&mut start);
         limited.map_err(CoverageError::io("read", &path))?;
         let identity = read_identity(&start, &path)?;
-        let relative = path.strip_prefix(folder).unwrap_or(&path).with_extension("");
+        let relative = path.trim_prefix(folder).with_extension("");
         Ok(NotesFile { relative: relative.to_string_lossy().into_owned(), path, bytes, identity })
     };
     found.into_iter().map(describe).collect()

@@ -74,7 +74,11 @@ fn advise_shared_build(family: &str) -> &'static str {
     match family {
         "bitwuzla" => "build it with `./configure.py --shared`",
         "boolector" => "build it with `./configure.sh --shared`",
-        "cvc4" | "cvc5" => "build it with `./configure.sh` and without `--static`",
+        "cvc4" => "build it with `./configure.sh` and without `--static`",
+        "cvc5" => {
+            "build it with `./configure.sh unrestricted` (before 1.4: `production`), and \
+                   without `--static`"
+        }
         "yices" => "build it with `make bin`",
         _ => "link it without `-static`",
     }

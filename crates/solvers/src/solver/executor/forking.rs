@@ -211,7 +211,7 @@ impl Forking {
             arguments: kind.arguments.clone(),
             environment: kind.environment.clone(),
             clear_environment: task.command.clear_environment,
-            writable: task.command.writable.clone(),
+            permissions: task.command.permissions.clone(),
             ..Command::new(&task.command.program)
         };
         let started = Server::start(

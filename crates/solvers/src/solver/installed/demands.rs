@@ -135,9 +135,10 @@ impl Solver {
             self.profile.arguments.iter().chain(self.spec.arguments()).map(String::as_str);
         let settings = arguments.chain(text.lines().filter(|line| line.starts_with("(set-option")));
         let words: Vec<&str> = settings.flat_map(|it| it.split([' ', '=', ':', ')'])).collect();
-        let limits =
-            words.windows(2).filter(|pair| TIME_LIMITS.contains(&pair[0].trim_start_matches('-')));
-        let mut milliseconds = limits.filter_map(|pair| pair[1].parse::<f64>().ok());
+        let limits = words
+            .array_windows()
+            .filter(|[name, _]| TIME_LIMITS.contains(&name.trim_start_matches('-')));
+        let mut milliseconds = limits.filter_map(|[_, value]| value.parse::<f64>().ok());
         if milliseconds.any(|limit| limit > 0.0 && 1e3 * run.wall_seconds >= limit) {
             Answer::Timeout
         } else {

@@ -45,6 +45,12 @@ impl Limits {
         }
     }
 
+    /// The same for a run that prints its models, so that all its output is kept.
+    pub fn for_models(cpu: Duration) -> Self {
+        let limits = Limits::cpu(cpu.as_secs_f64());
+        Limits { output_bytes: limits.printed_bytes as usize, ..limits }
+    }
+
     /// No limits but `wall_seconds` of elapsed time: for tools that we trust, such as a compiler.
     /// 256 MiB of their output are kept.
     pub fn wall(wall_seconds: f64) -> Self {
@@ -77,8 +83,8 @@ pub struct Command {
     pub clear_environment: bool,
     /// The folder in which it runs; ours if `None`.
     pub folder: Option<PathBuf>,
-    /// If set, it writes only below its own folder and these, and its own is its `TMPDIR`.
-    pub writable: Option<Vec<PathBuf>>,
+    /// If set, it is confined to its own folder and these, and that folder is its `TMPDIR`.
+    pub permissions: Option<super::Permissions>,
     /// Descriptors to pass on, each with its number in the child (3 or more). Ours are closed once
     /// the child runs, so that a pipe ends when the child does.
     pub inherited: Vec<(RawFd, OwnedFd)>,
@@ -112,7 +118,7 @@ impl Command {
             environment: Vec::new(),
             clear_environment: false,
             folder: None,
-            writable: None,
+            permissions: None,
             inherited: Vec::new(),
             graceful: None,
             observer: None,
@@ -144,10 +150,10 @@ impl Command {
         self
     }
 
-    /// Lets it write only below its own folder and `further` ones, as every solver must.
+    /// Lets it write only below its own folder and do what is permitted, as every solver must.
     #[must_use]
-    pub fn confine(mut self, further: impl IntoIterator<Item = PathBuf>) -> Self {
-        self.writable = Some(further.into_iter().collect());
+    pub fn confine(mut self, permissions: super::Permissions) -> Self {
+        self.permissions = Some(permissions);
         self
     }
 

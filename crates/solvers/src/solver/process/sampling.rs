@@ -26,7 +26,7 @@ impl Sampling<'_> {
     pub(super) fn collect(self, folder: &Path) {
         // Most children end before their pause, and write no file.
         let bytes = std::fs::read(folder.join(STACKS)).unwrap_or_default();
-        self.0.set(String::from_utf8_lossy(&bytes).into_owned());
+        self.0.set(String::from_utf8_lossy_owned(bytes));
     }
 }
 

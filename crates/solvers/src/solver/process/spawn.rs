@@ -100,7 +100,7 @@ pub(super) fn spawn(
         limits.memory_bytes = SANITIZED_ADDRESS_SPACE;
         command.environment.insert(0, sanitizer::options());
     }
-    if let (Some(_), Some(folder)) = (&command.writable, &command.folder) {
+    if let (Some(_), Some(folder)) = (&command.permissions, &command.folder) {
         // Before the command's own variables, which may say otherwise.
         let folder = std::path::absolute(folder).map_err(failed)?;
         command.environment.insert(0, ("TMPDIR".into(), folder.into()));

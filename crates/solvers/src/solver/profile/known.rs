@@ -122,6 +122,12 @@ impl Profiles {
             known: self.by_name.keys().cloned().collect::<Vec<_>>().join(", "),
         })?;
         let version = spec.version.clone().unwrap_or_else(|| profile.version.clone());
+        if let Some(change) = profile.since.iter().find(|it| it.gone && it.version <= version) {
+            return Err(ProfileError::Gone {
+                name: spec.name.clone(),
+                since: change.version.clone(),
+            });
+        }
         Ok((profile.at(&version), version))
     }
 
@@ -174,6 +180,10 @@ pub enum ProfileError {
          such as ./{name}, or described in a file that --profiles names"
     )]
     UnknownSolver { name: String, known: String },
+    #[error(
+        "releases from {since} on no longer have {name}; name an earlier one, or another solver"
+    )]
+    Gone { name: String, since: Version },
 }
 
 #[cfg(test)]
@@ -235,5 +245,17 @@ mod tests {
         let unknown =
             profiles.get(&SolverSpec::parse("z4").expect("spec")).expect_err("unknown solver");
         assert!(unknown.to_string().contains("z3str3"), "{unknown}");
+    }
+
+    #[test]
+    fn a_release_that_has_lost_a_solver_is_refused_under_its_name() {
+        let get = |name: &str| Profiles::built_in().get(&name.parse().expect("a spec")).map(drop);
+
+        for name in ["z3str3@4.15.3", "z3str3-gcov@5.5.0"] {
+            std::assert_matches!(get(name), Err(ProfileError::Gone { .. }), "{name}");
+        }
+        for name in ["z3str3@4.15.1", "z3seq@5.5.0", "z3@5.5.0"] {
+            assert!(get(name).is_ok(), "{name}");
+        }
     }
 }

@@ -331,12 +331,12 @@ mod tests {
 
     #[test]
     fn what_is_no_spec_is_refused() {
-        assert!(matches!(SolverSpec::parse("'./my z3"), Err(SpecError::OpenQuote(_))));
-        assert!(matches!(SolverSpec::parse(" "), Err(SpecError::NoName(_))));
-        assert!(matches!(SolverSpec::parse("@1.0"), Err(SpecError::NoName(_))));
-        assert!(matches!(SolverSpec::parse("z3@"), Err(SpecError::NotAVersion(_))));
-        assert!(matches!(SolverSpec::parse("z3@../../x"), Err(SpecError::NotAVersion(_))));
-        assert!(matches!(SolverSpec::parse("z3@1/2"), Err(SpecError::NotAVersion(_))));
+        std::assert_matches!(SolverSpec::parse("'./my z3"), Err(SpecError::OpenQuote(_)));
+        std::assert_matches!(SolverSpec::parse(" "), Err(SpecError::NoName(_)));
+        std::assert_matches!(SolverSpec::parse("@1.0"), Err(SpecError::NoName(_)));
+        std::assert_matches!(SolverSpec::parse("z3@"), Err(SpecError::NotAVersion(_)));
+        std::assert_matches!(SolverSpec::parse("z3@../../x"), Err(SpecError::NotAVersion(_)));
+        std::assert_matches!(SolverSpec::parse("z3@1/2"), Err(SpecError::NotAVersion(_)));
     }
 
     #[test]

@@ -19,7 +19,7 @@ pub(super) struct Compiler {
 }
 
 impl Compiler {
-    /// The first supported one of `$CXX`, `g++`, and `g++-15` down to `g++-12`.
+    /// The first supported one of `$CXX`, `g++`, and `g++-16` down to `g++-12`.
     pub(super) fn find(interrupt: &Interrupt) -> Result<Option<Self>, ProvisionError> {
         let versioned = MAJORS.rev().map(|major| format!("g++-{major}"));
         Self::first_of(chosen().into_iter().chain(["g++".to_owned()]).chain(versioned), interrupt)

@@ -54,7 +54,7 @@ pub(super) fn solver(spec: &SolverSpec, profiles: &Profiles) -> Result<Solver, P
     let command = Command::new(path)
         .args([VERSION])
         .in_folder(scratch.path())
-        .confine(like.into_iter().flat_map(|(profile, _)| profile.writable))
+        .confine(like.map_or_default(|(profile, _)| profile.permissions()))
         .env("GCOV_PREFIX", scratch.path());
     let run = run(command, &Limits::cpu(LIMIT), &Interrupt::new())?;
     let printed = run.stdout_text() + &run.stderr_text();

@@ -136,7 +136,7 @@ pub(super) fn provide(
     // A build outlives the machine's default compiler, unless the user asks for another.
     let chosen = Compiler::chosen(setup.interrupt)?;
     if let (None, Some(name)) = (&chosen, compiler::chosen()) {
-        setup.tell(&format!("CXX={name} is ignored: it is not a g++ of GCC 12 to 15"));
+        setup.tell(&format!("CXX={name} is ignored: it is not a g++ of GCC 12 to 16"));
     }
     let earlier =
         earlier.filter(|build| chosen.as_ref().is_none_or(|chosen| build.state.admits(chosen)));

@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 
 use super::{Cache, Installed, ProvisionError, find, known_profiles};
 use crate::solver::installed::Solver;
-use crate::solver::process::{Command, Interrupt, Limits, Scratch, run};
+use crate::solver::process::{Command, Interrupt, Limits, Permissions, Scratch, run};
 use crate::solver::profile::SolverSpec;
 use msf_support::digest::half_of;
 
@@ -46,7 +46,7 @@ impl Files {
         let mut command = Command::new(program)
             .arg("--version")
             .in_folder(scratch.path())
-            .confine([])
+            .confine(Permissions::default())
             .env("LD_TRACE_LOADED_OBJECTS", "1");
         command.clear_environment = true;
         if let Some(folder) = libraries {

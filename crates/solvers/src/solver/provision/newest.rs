@@ -5,8 +5,6 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use serde_json::Value;
-
 use super::pypi::COMMON_PYTHON;
 use super::{Cache, ProvisionError, Setup, provide, record, tool};
 use crate::solver::installed::Solver;
@@ -29,7 +27,7 @@ pub fn provide_newest(spec: &SolverSpec, setup: &Setup<'_>) -> Result<Solver, Pr
     let Some(package) = setup.profiles.followed(spec) else { return provide(spec, setup) };
     setup.tell(&format!("asking for the newest release of {package}"));
     let version = match newest_release(package, setup) {
-        Ok(release) => version_of(&release),
+        Ok(version) => version,
         Err(ProvisionError::Interrupted) => return Err(ProvisionError::Interrupted),
         Err(error) => {
             setup.tell(&format!("{error}; using the known version"));
@@ -58,19 +56,9 @@ fn found(cache: &Cache) -> BTreeMap<String, Version> {
 
 /// The newest release that has a wheel for this machine.
 fn newest_release(package: &str, setup: &Setup<'_>) -> Result<Version, ProvisionError> {
-    let purpose = format!("ask for the newest release of {package}");
-    let command = tool::pip(&purpose)?
-        .args(["--quiet", "install", "--dry-run", "--ignore-installed"])
-        .args(["--no-deps", "--only-binary=:all:", "--report", "-"])
-        .arg(package);
-    let run = tool::succeed(command, &purpose, setup.interrupt)?;
-    let text = run.stdout_text();
-    let report: Value = serde_json::from_str(&text).unwrap_or_default();
-    let release = report["install"][0]["metadata"]["version"].as_str();
-
-    release.and_then(|it| it.parse().ok()).ok_or_else(|| {
-        let output = text.chars().take(200).collect();
-        ProvisionError::tool_failed(&purpose, "no release in its report", output)
+    let newest = listed(package, None, setup.interrupt)?.into_iter().max();
+    newest.ok_or_else(|| {
+        ProvisionError::tool_failed(&format!("ask for {package}"), "no release", String::new())
     })
 }
 

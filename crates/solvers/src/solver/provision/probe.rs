@@ -17,9 +17,11 @@ const MODEL: &str = "a satisfiable script that asks for a model";
 const NO_MODEL: &str = "if it prints no models, say so in its profile: model = { command = \"\" } \
                         (in a file that --profiles names)";
 /// What to do about a wrapper that writes outside its scratch folder.
-const NOT_WRITABLE: &str = "a solver may write only to its scratch folder, which is its $TMPDIR; \
-                            allow others in its profile: writable = [\"FOLDER\"] (in a file that \
-                            --profiles names)";
+const NOT_WRITABLE: &str = "a solver may write only to its scratch folder, which is its $TMPDIR, \
+                            and not use the network; allow more in its profile: writable = \
+                            [\"FOLDER\"] or network = true (in a file that --profiles names). \
+                            Java's temporary files need /tmp, and Python's multiprocessing \
+                            /dev/shm";
 
 /// Lets the solver decide a satisfiable and an unsatisfiable script.
 ///

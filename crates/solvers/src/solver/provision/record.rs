@@ -34,7 +34,7 @@ pub(super) fn probe(
     let mut command = Command::new(executable)
         .args(&profile.probe)
         .in_folder(scratch.path())
-        .confine(profile.writable.clone())
+        .confine(profile.permissions())
         .env("GCOV_PREFIX", scratch.path());
     command.clear_environment = true;
     if !libraries.is_empty() {
@@ -89,7 +89,7 @@ pub(super) fn make(folder: &Path, profile: &Profile) -> Result<(), ProvisionErro
         Vec::new()
     };
     let installed = probe(profile, &executable, libraries)?;
-    let relative = |path: &Path| path.strip_prefix(folder).unwrap_or(path).to_owned();
+    let relative = |path: &Path| path.trim_prefix(folder).to_owned();
     store(
         folder,
         profile,

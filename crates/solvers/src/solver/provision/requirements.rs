@@ -124,6 +124,6 @@ mod tests {
         let package = |major| {
             missing_gcc(Some(&Compiler { path: "g++".into(), banner: String::new(), major })).1
         };
-        assert_eq!([package(11), package(16), missing_gcc(None).1], ["g++-12", "g++-15", "g++"]);
+        assert_eq!([package(11), package(17), missing_gcc(None).1], ["g++-12", "g++-16", "g++"]);
     }
 }

@@ -45,10 +45,10 @@ fn a_users_solver_is_probed_and_tested() {
         .expect("healthy");
     assert_eq!(solver.label(), "mine@1.2.3");
     let wrong = provide(&"mine@2.0".parse().expect("spec"), &setup(&profiles, &cache, &interrupt));
-    assert!(matches!(wrong, Err(ProvisionError::WrongVersion { .. })), "{wrong:?}");
+    std::assert_matches!(wrong, Err(ProvisionError::WrongVersion { .. }), "{wrong:?}");
     let profiles = scripted(folder.path(), "echo unsat");
     let broken = provide(&"mine".parse().expect("spec"), &setup(&profiles, &cache, &interrupt));
-    assert!(matches!(broken, Err(ProvisionError::Unhealthy { .. })), "{broken:?}");
+    std::assert_matches!(broken, Err(ProvisionError::Unhealthy { .. }), "{broken:?}");
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn a_locked_item_waits_until_the_user_interrupts() {
     let setup = setup(&profiles, &cache, &interrupt);
     let held = cache.lock("item", &setup).expect("first lock");
     interrupt.set();
-    assert!(matches!(cache.lock("item", &setup), Err(ProvisionError::Interrupted)));
+    std::assert_matches!(cache.lock("item", &setup), Err(ProvisionError::Interrupted));
     drop(held);
     assert!(cache.lock("item", &setup).is_ok());
 }
@@ -245,7 +245,11 @@ fn archives_write_nothing_outside_of_their_folder() {
         let file = archive(scratch.path(), name, tar, &members);
         let before = outside();
         let refused = archive::unpack(&setup, &file, &home, archive::PackageKind::Source);
-        assert!(matches!(refused, Err(ProvisionError::ToolFailed { .. })), "{name}: {refused:?}");
+        std::assert_matches!(
+            refused,
+            Err(ProvisionError::ToolFailed { .. }),
+            "{name}: {refused:?}"
+        );
         assert_eq!(outside(), before, "{name}");
     }
     let good = archive(
@@ -271,13 +275,13 @@ fn a_download_must_have_its_pinned_hash_or_the_one_that_it_had_first() {
         }
     });
     let check = |file, pinned, actual| archive::check_hash(&setup, file, pinned, actual);
-    assert!(matches!(check("pinned", Some("a"), "b"), Err(ProvisionError::WrongHash { .. })));
+    std::assert_matches!(check("pinned", Some("a"), "b"), Err(ProvisionError::WrongHash { .. }));
     check("pinned", Some("a"), "a").expect("the pinned hash");
     check("new", None, "a").expect("the first use");
     check("new", None, "a").expect("the same again");
-    assert!(matches!(check("new", None, "b"), Err(ProvisionError::WrongHash { .. })));
+    std::assert_matches!(check("new", None, "b"), Err(ProvisionError::WrongHash { .. }));
     let trusted: Vec<String> = said.try_iter().filter(|text| text.contains("trusted")).collect();
     assert_eq!(trusted, ["new is not pinned: it is trusted on first use"]);
     fs::write(cache.folder().join("hashes.json"), "{").expect("write");
-    assert!(matches!(check("new", None, "b"), Err(ProvisionError::Files { .. })));
+    std::assert_matches!(check("new", None, "b"), Err(ProvisionError::Files { .. }));
 }

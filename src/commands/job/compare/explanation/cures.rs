@@ -21,6 +21,7 @@ use crate::defects::oracle::procedures::other_procedures;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::queries::alone;
 use crate::defects::oracle::theory::Theory;
+use crate::defects::oracle::verification::are_independent;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::order::Order;
 use msf_support::parallel;
@@ -37,15 +38,16 @@ pub(super) enum Speed {
 pub(super) fn find(
     compared: &mut Compared,
     rounds: &Rounds<'_>,
-    target: &Build,
+    builds: &Pair<Build>,
     speed: Speed,
     halt: &Interrupt,
 ) -> anyhow::Result<Progress> {
     let specs = rounds.request.solvers.both().map(Clone::clone);
     let search = Search {
         rounds,
-        target,
+        target: &builds.target,
         speed,
+        are_independent: are_independent(&builds.target.prover, &builds.reference.prover),
         reader: Reader::new(&specs, rounds.request.profiles.as_deref(), halt),
         judge: Judge::new(halt).with_log(&*rounds.folder.log.runs),
         builds: Mutex::default(),
@@ -71,6 +73,8 @@ struct Search<'a> {
     rounds: &'a Rounds<'a>,
     target: &'a Build,
     speed: Speed,
+    /// Whether the target's answer is evidence for the reference's.
+    are_independent: bool,
     reader: Reader<'a>,
     judge: Judge<'a>,
     /// The target with each option that was tried.
@@ -103,7 +107,8 @@ impl Search<'_> {
             let run = Run::from(&run);
 
             if run.solves_as_much_as(reference) && !run.contradicts(reference) {
-                row.cure = Some(Cure { option: option.to_owned(), run });
+                let cure = Cure { option: option.to_owned(), run };
+                row.add_cure(cure, self.are_independent);
                 break;
             }
         }

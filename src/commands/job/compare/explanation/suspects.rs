@@ -67,7 +67,8 @@ pub(super) fn note_findings(
 /// An answer that is proven wrong solves nothing, and is no regression if it is the reference's.
 fn note_proof(row: &mut Row, outcome: &Outcome, solvers: Pair<&str>) {
     let is_proof = |it: &&Defect| {
-        it.kind.is_wrong() && it.kind != FindingKind::Crash && outcome.is_shown_by(it, &row.name)
+        let kinds = [FindingKind::RefutationUnsoundness, FindingKind::SolutionUnsoundness];
+        kinds.contains(&it.found_as.unwrap_or(it.kind)) && outcome.is_shown_by(it, &row.name)
     };
     let proofs: Vec<&Defect> = outcome.defects.iter().filter(is_proof).collect();
     let is_wrong =

@@ -41,7 +41,7 @@ impl<F: Fn(&str) -> bool + Sync> Property for Rule<F> {
 
 fn print_assertions(script: &Script) -> String {
     let text = script.print();
-    let terms = text.lines().filter_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'));
+    let terms = text.lines().filter_map(|line| line.strip_circumfix("(assert ", ')'));
     terms.collect::<Vec<_>>().join("; ")
 }
 

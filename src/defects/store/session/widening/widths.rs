@@ -163,9 +163,7 @@ mod tests {
             Script::read_as(&format!("{declarations}(assert {assertion})"), Dialect::SmtLib26);
 
         let text = widen(&script, 2)?.print();
-        text.lines()
-            .find_map(|line| line.strip_prefix("(assert ")?.strip_suffix(')'))
-            .map(str::to_owned)
+        text.lines().find_map(|line| line.strip_circumfix("(assert ", ')')).map(str::to_owned)
     }
 
     #[test]

@@ -19,7 +19,7 @@ fn a_large_union_is_not_copied_into_another() {
     let words: Vec<Regex> = (0..1000).map(|first| pool.literal(&[first, 7])).collect();
     let large = pool.union(&words[1..]);
     let larger = pool.union(&[words[0], large]);
-    assert!(matches!(pool.node(larger), Node::Union(list) if pool.list(list) == [words[0], large]));
+    std::assert_matches!(pool.node(larger), Node::Union(list) if pool.list(list) == [words[0], large]);
 }
 
 #[test]
