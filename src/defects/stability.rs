@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use serde::Serialize;
 
-use super::excerpts::MOST_IN_LINE;
 use super::matrix::LeftOut;
 use super::oracle::OracleError;
 use super::oracle::caveats::has_open_answer;
@@ -23,7 +22,6 @@ use msf_solvers::evaluate::evaluation::Timed;
 use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::Interrupt;
 use msf_support::parallel;
-use msf_support::text::shortened;
 
 /// The result of `matrix --perturb`. The fields are the keys of its JSON.
 #[derive(Debug, Serialize)]
@@ -179,9 +177,9 @@ fn find_contradiction(runs: &[Run], queries: usize) -> Option<String> {
         Some(format!(
             "the optimum of {} is {} with {}, but {} with {}",
             ours.objective,
-            shortened(&ours.value, MOST_IN_LINE),
+            ours.show_value(),
             one.form,
-            shortened(&theirs.value, MOST_IN_LINE),
+            theirs.show_value(),
             other.form
         ))
     };

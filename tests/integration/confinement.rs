@@ -1,8 +1,9 @@
 //! A solver writes only to its scratch folder, whatever its script or its wrapper asks for.
 
 use std::fs;
+use std::net::TcpListener;
 
-use msf_solvers::solver::process::{Interrupt, Limits};
+use msf_solvers::solver::process::{Interrupt, Limits, describe_missing_confinement};
 
 use crate::support::folder::{Folder, has};
 use crate::support::installed::solver;
@@ -127,4 +128,24 @@ fn a_wrapper_is_told_how_its_profile_allows_a_further_folder() {
 
     wrap(&folder, &logs, "");
     has(&folder.ends(3, regress), &["writable = [\"FOLDER\"]"]);
+}
+
+#[test]
+fn a_solver_reaches_the_network_only_if_its_profile_allows_that_or_the_user_is_told() {
+    let folder = Folder::new(QUERY, &[Z3]);
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
+    listener.set_nonblocking(true).expect("a socket");
+    let port = listener.local_addr().expect("an address").port();
+    let regress = "regress a.smt2 --target wrapped --profiles own.toml";
+
+    wrap(&folder, &format!("bash -c ': >/dev/tcp/127.0.0.1/{port}' 2>/dev/null || true"), "");
+    let said = folder.run(regress);
+    match describe_missing_confinement() {
+        None => assert!(listener.accept().is_err() && !said.contains("Landlock"), "{said}"),
+        Some(missing) => assert_eq!(said.matches(missing).count(), 1, "{said}"),
+    }
+
+    folder.write("own.toml", folder.read("own.toml") + "network = true\n");
+    folder.run(regress);
+    assert!(listener.accept().is_ok());
 }

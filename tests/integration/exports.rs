@@ -56,3 +56,20 @@ fn a_good_version_that_fails_its_test_is_named_with_its_output() {
     let folder = Folder::new("(set-info :status sat)(assert false)(check-sat)", &VERSIONS);
     has(&folder.run(EXPORT), &["the good version z3@5.4.2 fails it, because it prints `unsat`"]);
 }
+
+#[test]
+fn a_test_that_safe_builds_of_cvc5_refuse_requires_an_unrestricted_one() {
+    let folder = Folder::new("", &["cvc5@1.5.0", "z3@5.5.0"]);
+    let export = |name: &str, assertion: &str| {
+        let script = format!("(set-logic ALL)(set-info :status sat){assertion}(check-sat)");
+        folder.write("a.smt2", script);
+        folder.run(&format!("export a.smt2 --format cvc5 --reference cvc5@1.5.0 --out {name}"));
+
+        let file = std::fs::read_dir(folder.path(name)).expect("a folder").flatten().next();
+        std::fs::read_to_string(file.expect("a test").path()).expect("its text")
+    };
+
+    let restricted = export("sets", "(declare-const s (Set Int))(assert (= (set.card s) 2))");
+    assert!(restricted.starts_with("; REQUIRES: unrestricted-mode\n"), "{restricted}");
+    assert!(!export("plain", "(declare-const n Int)(assert (> n 2))").contains("REQUIRES"));
+}

@@ -22,6 +22,7 @@ mod damaged_run;
 mod decisions;
 mod distinct_smoke;
 mod document;
+mod each_answer;
 mod evaluate_real;
 mod excuses;
 mod experiment_interrupted;

@@ -33,7 +33,7 @@ fn no_subcommand_writes_a_marked_word_for_others() {
 
     folder.run(&format!("compare {} {pair} --out zqx/compared", queries.display()));
     has(&assert_no_mark(&folder, "zqx/compared", false), &["compare.md", "cdf.svg", "issue.md"]);
-    has(&folder.read("zqx/compared/compare.md"), &["build/z3@5.5.0", "`slow`"]);
+    has(&folder.read("zqx/compared/compare.md"), &["build/z3@5.5.0", "| query 2 |"]);
     has(&folder.read("zqx/compared/triage/issue.md"), &["`build/z3 ", "str.in_re"]);
 
     folder.run(&format!("export zqx/in/slow.smt2 --format z3 {pair} --out zqx/tests"));
@@ -128,4 +128,28 @@ fn the_issue_of_a_defect_that_needs_the_users_words_has_no_script_and_says_so() 
         .run("triage a.smt2 --profiles profiles.toml --target picky --reference sure --no-explain");
     has(&assert_no_mark(&folder, "triaged", false), &["issue.md"]);
     has(&folder.read("triaged/clusters/001/issue.md"), &["did not show with others"]);
+}
+
+#[test]
+fn a_finding_keeps_only_the_values_that_it_needs_and_names_them() {
+    let script = "(declare-const x Int)(declare-const s String)\
+        (assert (or (= (mod x 5105105105105100) 19840229) (= s \"10.1.0.1\")))(check-sat)";
+    let folder = Folder::new(script, &["z3@5.4.2"]);
+    let does = "grep -q '(mod .*10.1.0.1' \"$1\" && kill -SEGV $$; echo sat";
+    folder.write("own.toml", solver_that(&folder.path(""), "fragile", does));
+
+    let said = folder.run(
+        "hunt --seeds a.smt2 --strategy none --solver fragile --profiles own.toml \
+         --minimise none --out hunt",
+    );
+    has(&said, &["keeps these values, which its defect needs: \"10.1.0.1\"\n"]);
+    let page = folder.read("hunt/findings/001/finding.md");
+    assert!(
+        page.contains("10.1.0.1") && !page.contains("5105") && !page.contains("1984"),
+        "{page}"
+    );
+
+    let said = folder.run("convert --anonymise a.smt2");
+    has(&said, &["these values stay, because answers depend on them: 5105105105105100, 19840229"]);
+    assert!(!said.contains("10.1.0.1"), "{said}");
 }

@@ -92,6 +92,8 @@ fn options_that_steered_the_released_search_keep_it() {
             "{options}"
         );
     }
+    let steered = folder.run(&format!("{fuzz} --crossover 0.5 --out steered"));
+    has(&steered, &["warning: --crossover does not fit the default search", "variant diverse"]);
     has(
         &folder.ends(2, "fuzz --resume 0 --variant corpus --no-triage --no-hunt"),
         &["`variant` affects the search"],

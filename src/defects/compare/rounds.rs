@@ -255,8 +255,8 @@ fn describe_contradiction(query: &Script, runs: &Pair<Run>) -> String {
         (number, answers.join(" against "))
     };
     let of_optima = |[own, other]: [&Optimum; 2]| {
-        let Optimum { query, objective, value, .. } = own;
-        (*query, format!("the optimum of {objective} is {value} against {}", other.value))
+        let values = [own, other].map(Optimum::show_value).join(" against ");
+        (own.query, format!("the optimum of {} is {values}", own.objective))
     };
 
     let answers = target.find_contradiction(reference).map(of_answers);

@@ -184,8 +184,9 @@ impl Row {
         });
         let Some((pair, optima)) = differing else { return };
 
-        for (solver, Optimum { objective, value, .. }) in pair.into_iter().zip(optima) {
-            let clause = format!("the optimum of {objective} is {value}");
+        for (solver, optimum) in pair.into_iter().zip(optima) {
+            let clause =
+                format!("the optimum of {} is {}", optimum.objective, optimum.show_value());
             add_clause(&mut self.cells[solver].detail, &clause);
         }
         self.contradiction

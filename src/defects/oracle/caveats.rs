@@ -55,10 +55,9 @@ impl fmt::Display for Caveat {
                     code(name.as_str())
                 )
             }
-            Caveat::Objective => f.write_str(
-                "An objective may be unbounded, and then it has no optimum. No optimum was \
-                 checked, so a solver may be quick because its optimum is wrong.",
-            ),
+            Caveat::Objective => {
+                f.write_str("An objective may be unbounded, and then it has no optimum.")
+            }
             Caveat::Partial(name) => {
                 write!(
                     f,

@@ -126,10 +126,18 @@ fn only_prints(command: &Command) -> bool {
 /// at all.
 fn changes_meaning(command: &Command) -> bool {
     is_option_of_solver(command)
-        && matches!(command, Command::Other(text)
-        if OPTIONS_OF_MEANING.iter().chain(&OPTIONS_OF_GIVING_UP).any(
-            |option| text.as_str().contains(option)
-        ))
+        && mentions_any(command, OPTIONS_OF_MEANING.iter().chain(&OPTIONS_OF_GIVING_UP))
+}
+
+/// Z3 takes an option's name in any case, and with hyphens for its underscores.
+fn mentions_any<'a>(command: &Command, mut settings: impl Iterator<Item = &'a &'a str>) -> bool {
+    let Command::Other(text) = command else { return false };
+    let normalise = |text: &str| {
+        Vec::from_iter(text.split_whitespace()).join(" ").to_lowercase().replace('-', "_")
+    };
+
+    let text = normalise(text.as_str());
+    settings.any(|it| text.contains(&normalise(it)))
 }
 
 /// Removes the options by which a script limits its solver's work, time or memory.
@@ -144,13 +152,8 @@ pub(crate) fn has_option_of_meaning(script: &Script) -> bool {
 }
 
 fn is_option_of_meaning(command: &Command) -> bool {
-    let (Command::Other(text), true) =
-        (command, is_option_of_solver(command) || command.has_tactic())
-    else {
-        return false;
-    };
-    let text = text.as_str().split_whitespace().collect::<Vec<_>>().join(" ");
-    OPTIONS_OF_MEANING.iter().chain(&THEORIES_OFF).any(|it| text.contains(it))
+    (is_option_of_solver(command) || command.has_tactic())
+        && mentions_any(command, OPTIONS_OF_MEANING.iter().chain(&THEORIES_OFF))
 }
 
 /// Whether a command sets an option of a solver that may change its answers or its speed.
@@ -511,6 +514,15 @@ mod tests {
             "unknown\n((a 1))",
         ] {
             assert_eq!(Model::read(output), None, "{output}");
+        }
+    }
+
+    #[test]
+    fn an_option_of_meaning_is_known_in_each_spelling() {
+        for name in ["rewriter.hi_div0", "rewriter.hi-div0", "REWRITER.HI_DIV0"] {
+            let text = format!("(set-option :{name} false)(check-sat)");
+            let script = parser::parse(&text, "", &ParseOptions::default()).expect("a script");
+            assert!(has_option_of_meaning(&script), "{name}");
         }
     }
 }

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use num_bigint::BigInt;
 use num_rational::BigRational;
-use num_traits::Zero;
+use num_traits::{ToPrimitive, Zero};
 use serde::{Deserialize, Serialize};
 
 use super::commands::{OPTIMA_QUESTION, list_optimising};
@@ -19,6 +19,7 @@ use msf_support::text::shortened;
 const PRIORITY: &str = "opt.priority";
 const INFINITY: &str = "oo";
 const EPSILON: &str = "epsilon";
+const LONGEST_EXACT: usize = 50;
 /// No solver nests a value deeper.
 const DEEPEST_VALUE: usize = 16;
 
@@ -36,6 +37,15 @@ pub(crate) struct Optimum {
 impl Optimum {
     fn is_attained(&self) -> bool {
         !self.value.ends_with(INFINITY) && !self.value.ends_with(EPSILON)
+    }
+
+    /// Its value for a sentence. A solver that approaches a bound prints fractions of many lines.
+    pub(crate) fn show_value(&self) -> String {
+        let number = self.split().ok().and_then(|(number, _)| number.to_f64());
+        match number {
+            Some(number) if self.value.len() > LONGEST_EXACT => format!("about {number:.6}"),
+            _ => shortened(&self.value, MOST_IN_LINE).to_string(),
+        }
     }
 
     /// Its finite part, and whether it lies just above or below that. An infinity has none.

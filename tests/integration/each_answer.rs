@@ -1,0 +1,173 @@
+//! Each model and each optimum of a script is checked, on real faults of Z3's releases.
+
+use std::fmt::Write;
+
+use rand::seq::IndexedRandom;
+use rand::{RngExt, SeedableRng};
+use serde_json::Value;
+
+use crate::support::folder::{Folder, has};
+
+const BAD: &str = "z3@5.5.0";
+const GOOD: &str = "z3@5.4.2";
+const CVC5: &str = "cvc5@1.5.0";
+
+/// Z3 5.5.0 gives both fields the empty string. Only the second query shows that.
+const LATER_MODEL: &str = "(declare-datatype Pair ((pair (left String) (right String))))\n\
+    (declare-const p Pair)\n(check-sat)\n(push 1)\n\
+    (assert (> (str.len (right p)) (str.len (left p))))\n(check-sat)\n(pop 1)\n";
+
+/// The height approaches 9. Z3 stops at a value below it.
+const APPROACHED: &str = "(declare-const height Real)\n(declare-const gap Real)\n\
+    (assert (> gap 0.0))\n(assert (= (* gap (- 9.0 height)) 2.0))\n(maximize height)\n(check-sat)\n";
+
+fn read_json(folder: &Folder, name: &str) -> Value {
+    serde_json::from_str(&folder.read(name)).expect("JSON")
+}
+
+#[test]
+fn every_command_finds_the_invalid_model_of_a_later_query_under_a_push() {
+    let folder = Folder::new(LATER_MODEL, &[BAD, GOOD]);
+    let finding = "z3@5.5.0 answers sat to query 2 with a model that does not hold";
+    let both = format!("--solver {BAD} --solver {GOOD} --limit 5s");
+    let pair = format!("--target {BAD} --reference {GOOD} --limit 5s");
+
+    let hunt = format!("hunt --seeds a.smt2 --strategy none {both} --fail-on-defect --out hunt");
+    has(&folder.ends(1, &hunt), &["invalid-model", finding]);
+    has(&folder.run(&format!("matrix a.smt2 --answers {both}")), &[finding]);
+    has(&folder.ends(1, &format!("triage a.smt2 {pair} --fail-on-defect --out t")), &["model"]);
+
+    folder.ends(1, &format!("compare a.smt2 {pair} --fail-on-regression --out c"));
+    let summary = folder.read("c/compare.md");
+    has(&summary, &["| z3@5.5.0 (target) | 0 |", "| query 1 | wrong |", "first bad release"]);
+    assert!(!summary.contains("a.smt2"), "{summary}");
+}
+
+#[test]
+fn a_wrong_model_that_both_versions_give_is_no_regression_and_not_solved() {
+    let folder = Folder::new(LATER_MODEL, &[BAD]);
+    let pair = format!("--target {BAD} --reference '{BAD} smt.random_seed=1' --limit 5s");
+
+    folder.run(&format!("compare a.smt2 {pair} --fail-on-regression --no-triage --out c"));
+    has(&folder.read("c/compare.md"), &["(target) | 0 |", "(reference) | 0 |"]);
+}
+
+#[test]
+fn two_wrong_optima_are_both_wrong_and_neither_is_solved() {
+    let folder = Folder::new(APPROACHED, &["z3@4.16.0", "z3@5.1.0"]);
+    let pair = "--target z3@4.16.0 --reference z3@5.1.0 --limit 5s";
+
+    folder.ends(1, &format!("compare a.smt2 {pair} --fail-on-regression --no-triage --out c"));
+    let wrong = ["z3@4.16.0 gives a wrong optimum", "z3@5.1.0 gives a wrong optimum"];
+    has(&folder.read("c/compare.md"), &[wrong[0], wrong[1], "(target) | 0 |", "(reference) | 0 |"]);
+
+    let matrix = "matrix a.smt2 --answers --solver z3@4.16.0 --solver z3@5.1.0 --limit 5s";
+    has(&folder.run(matrix), &wrong);
+}
+
+#[test]
+fn right_optima_and_an_option_that_frees_division_accuse_nobody() {
+    let folder = Folder::new("", &[BAD, CVC5]);
+    folder.write(
+        "seeds/optima.smt2",
+        "(declare-const x Real)(declare-const n Int)(assert (< x 2.5))(assert (> n 3))\
+         (push 1)(maximize x)(check-sat)(pop 1)(push 1)(maximize n)(check-sat)(pop 1)\
+         (assert-soft (< n 2) :weight 3)(assert-soft (= n 7))(check-sat)",
+    );
+    folder.write(
+        "seeds/division.smt2",
+        "(set-option :rewriter.hi-div0 false)(declare-const v (_ BitVec 4))(push 1)\
+         (assert (distinct v (bvurem v #x0)))(check-sat)(pop 1)(check-sat)",
+    );
+
+    let solvers = format!("--solver {BAD} --solver {CVC5} --limit 5s");
+    let said = folder.run(&format!("hunt --seeds seeds --strategy none {solvers} --out hunt"));
+    has(&said, &["2 scripts", "no defects"]);
+}
+
+#[test]
+fn our_floating_point_values_are_those_of_two_solvers() {
+    const QUERIES: usize = 300;
+    let mut rng = rand::rngs::StdRng::seed_from_u64(1);
+    let mut script = String::new();
+
+    for _ in 0..QUERIES {
+        let mode = *["RNE", "RNA", "RTP", "RTN", "RTZ"].choose(&mut rng).expect("a mode");
+        // With 3 bits of exponent, most results overflow, underflow or round.
+        let [a, b, c] = [(); 3].map(|()| format!("((_ to_fp 3 5) #x{:02x})", rng.random::<u8>()));
+        let terms = [
+            format!("(fp.add {mode} {a} {b})"),
+            format!("(fp.sub {mode} {a} {b})"),
+            format!("(fp.mul {mode} {a} {b})"),
+            format!("(fp.div {mode} {a} {b})"),
+            format!("(fp.fma {mode} {a} {b} {c})"),
+            format!("(fp.sqrt {mode} {a})"),
+            format!("(fp.roundToIntegral {mode} {a})"),
+            format!("((_ to_fp 3 5) {mode} (/ {}.0 7.0))", rng.random::<u8>()),
+            format!("((_ to_fp 3 5) {mode} ((_ to_fp 2 3) {mode} {a}))"),
+            format!("(ite (fp.leq {a} {b}) (fp.neg {c}) (fp.abs {c}))"),
+        ];
+        let term = terms.choose(&mut rng).expect("a term");
+        let _ = writeln!(script, "(push 1)(assert (= x {term}))(check-sat)(pop 1)");
+    }
+
+    let script = format!("(set-logic ALL)(declare-const x (_ FloatingPoint 3 5))\n{script}");
+    let folder = Folder::new(&script, &[BAD, CVC5]);
+    let solvers = format!("--solver {BAD} --solver '{CVC5} --fp-exp' --limit 60s");
+    folder.run(&format!("hunt --seeds a.smt2 --strategy none {solvers} --fail-on-defect --out h"));
+
+    let hunt = read_json(&folder, "h/hunt.json");
+    assert_eq!(hunt["models"][BAD]["evaluated"], QUERIES, "{hunt}");
+}
+
+#[test]
+fn a_cure_of_another_solver_verifies_the_references_answer() {
+    let root = "(set-logic ALL)(declare-const r Real)(assert (= (* r r) 7.0))(check-sat)";
+    let folder = Folder::new(root, &[BAD, CVC5]);
+
+    folder.run(&format!(
+        "triage a.smt2 --target {CVC5} --reference {BAD} --limit 0.4s --confirm-limit 0.5s --out t"
+    ));
+    let issue = folder.read("t/clusters/001/issue.md");
+    has(
+        &issue,
+        &["and so does cvc5@1.5.0 with --nl-cov", "Expected: `sat`", "when it was stopped"],
+    );
+    assert!(!folder.read("t/triage.md").contains("ranked last"));
+}
+
+#[test]
+fn an_explanation_says_how_fast_the_memory_grows() {
+    let product = "(declare-const a (_ BitVec 4096))(declare-const b (_ BitVec 4096))\
+                   (assert (bvult (bvmul a b) (bvxor a b)))(check-sat)";
+    let folder = Folder::new(product, &[BAD]);
+
+    let explain = format!("explain a.smt2 --target {BAD} --reference {BAD} --limit 2s --budget 6s");
+    has(&folder.run(&explain), &["The memory grows by ", " MB a second"]);
+}
+
+#[test]
+fn a_script_means_what_its_solver_reads() {
+    let folder = Folder::new("", &[BAD, CVC5]);
+    folder.write(
+        "alphabet.smt2",
+        r#"(set-option :strings-alpha-card 300000)(set-logic QF_SLIA)
+           (assert (< (str.len "\u{40000}") 2))(check-sat)"#,
+    );
+    let said = folder.run(&format!("matrix alphabet.smt2 --solver {CVC5}"));
+    assert!(said.contains("| sat ") && !said.contains("dialect"), "{said}");
+
+    folder.write(
+        "poly.smt2",
+        "(declare-type-var T)(declare-fun first (T T) T)\
+         (assert (> (first 1 2) (str.len (first \"a\" \"b\"))))(check-sat)",
+    );
+    folder.run("check poly.smt2");
+
+    // A copy in the old dialect names it, and so stays satisfiable.
+    folder
+        .write("new.smt2", r#"(set-info :status sat)(assert (= (str.len "\u{7}") 1))(check-sat)"#);
+    folder.run("convert new.smt2 --dialect smtlib-2.5 --out old.smt2");
+    has(&folder.read("old.smt2"), &["(set-info :smt-lib-version 2.5)", r"\x07"]);
+    has(&folder.run(&format!("regress old.smt2 --target {BAD}")), &["passes 1 of 1"]);
+}
