@@ -42,7 +42,7 @@ run() {
 
 # These releases read nearly all theories, so few scripts end at a solver's parser.
 target=z3@5.4.1
-reference=cvc5@1.4.2
+reference=cvc5@1.5.0
 pair=(--target "$target" --reference "$reference" --limit 100ms)
 both=(--solver "$target" --solver "$reference" --limit 100ms)
 

@@ -11,7 +11,7 @@ count=${1:-20000}
 shift || true
 program=${MULSTRINGFUZZ:-${CARGO_TARGET_DIR:-target}/release/mulstringfuzz}
 logics=${LOGICS:-qf-bv qf-abv qf-aufbv}
-solvers=${SOLVERS:-z3 cvc5@1.4.2 yices bitwuzla}
+solvers=${SOLVERS:-z3 cvc5@1.5.0 yices bitwuzla}
 # Formulas in a process, bytes at most: a few seconds of reading.
 a_block=$((16 << 20))
 

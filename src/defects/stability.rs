@@ -9,6 +9,7 @@ use serde::Serialize;
 use super::matrix::LeftOut;
 use super::oracle::OracleError;
 use super::oracle::caveats::has_open_answer;
+use super::oracle::each_query::AnswerCheck;
 use super::oracle::forms::{Change, Form};
 use super::oracle::judge::Judge;
 use super::oracle::judge::thresholds::clearly_within;
@@ -40,7 +41,7 @@ pub(crate) struct Stability {
     pub(crate) name: String,
     pub(crate) solver: String,
     pub(crate) verdict: Verdict,
-    /// Which two forms have different results, if any have.
+    /// Which two forms have different results, or what is wrong with that of the script as it is.
     contradiction: Option<String>,
     /// Of a script with several queries, a run is answered if it decides as many as the best run
     /// does.
@@ -68,7 +69,7 @@ pub(crate) struct Run {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Verdict {
-    /// An answer or an optimum depends on the form.
+    /// An answer or an optimum depends on the form, or a check refutes a model or an optimum.
     Wrong,
     Stable,
     Unstable,
@@ -122,7 +123,13 @@ impl Stability {
             || has_option_of_meaning(script)
             || lists_optima(script, prover.name());
         let queries = script.queries().count();
-        let contradiction = find_contradiction(&runs, queries).filter(|_| !may_differ);
+        let contradiction = match find_contradiction(&runs, queries).filter(|_| !may_differ) {
+            None => {
+                let check = AnswerCheck { provers: &[], limit, interrupt };
+                check.check_results(prover, script, &runs[0].answers)?.fault
+            }
+            found => found,
+        };
         let verdict = if contradiction.is_some() { Verdict::Wrong } else { verdict(&runs, limit) };
         Ok(Stability {
             name: name.to_owned(),

@@ -6,9 +6,7 @@
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::defects::oracle::judge::Symptom;
-use crate::defects::oracle::testimony::Testimony;
 use crate::defects::oracle::verification::Verification;
-use crate::defects::oracle::worth::{CheckedModel, ModelVerdict};
 use crate::defects::store::{Found, Origin, Pairing, Signature};
 
 macro_rules! serialize_as_derived {
@@ -20,7 +18,7 @@ macro_rules! serialize_as_derived {
         }
     )*};
 }
-serialize_as_derived!(Found, Signature, Testimony, Verification);
+serialize_as_derived!(Found, Signature, Verification);
 
 /// Before format 6 a candidate had only the flag `is_known`, and its name told the rest.
 impl<'de> Deserialize<'de> for Found {
@@ -77,26 +75,6 @@ impl<'de> Deserialize<'de> for Signature {
     }
 }
 
-/// Before format 9 a solver had one model at most, that of a script's only query.
-impl<'de> Deserialize<'de> for Testimony {
-    fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Self, D::Error> {
-        #[derive(Deserialize)]
-        struct WithOneModel {
-            #[serde(flatten, with = "Testimony")]
-            testimony: Testimony,
-            #[serde(default)]
-            model: String,
-            verdict: Option<ModelVerdict>,
-        }
-
-        let WithOneModel { mut testimony, model, verdict } = WithOneModel::deserialize(input)?;
-        if let Some(verdict) = verdict.filter(|it| *it != ModelVerdict::None) {
-            testimony.models = vec![CheckedModel { query: 0, text: model, verdict }];
-        }
-        Ok(testimony)
-    }
-}
-
 /// Before format 8 an unverified answer was one with which `nobody` agreed. Before format 9 smaller
 /// sizes counted as another solver.
 impl<'de> Deserialize<'de> for Verification {
@@ -116,6 +94,7 @@ mod tests {
     use serde_json::{from_value, json, to_value};
 
     use super::*;
+    use crate::defects::oracle::testimony::Testimony;
     use crate::defects::oracle::theory::Theory;
 
     #[test]

@@ -24,7 +24,8 @@ fn a_script_that_is_hard_for_both_takes_one_run_of_each() {
     let list = folder_of_hard_scripts().json(&format!("triage q/61.smt2 {SOLVERS} --limit 400ms"));
 
     has(&list["dropped"].to_string(), &["Both are slow", "to query 2"]);
-    assert_eq!(list["spent"][0]["solver_calls"], 2, "{list}");
+    // The third is a quick one for the model of the first query.
+    assert_eq!(list["spent"][0]["solver_calls"], 3, "{list}");
 }
 
 #[test]

@@ -57,7 +57,8 @@ fn each_query_gets_its_verdict_and_names_stay_text() {
     has(&compared["left_out"].to_string(), &["typo.smt2:1", "sise"]);
 
     has(&folder.read("compared/compare.csv"), &["\n'=1+1 <img src=x>,lost,unknown,"]);
-    has(&folder.read("compared/compare.md"), &["`=1+1 <img src=x>`", "## 2 regressions"]);
+    let summary = folder.read("compared/compare.md");
+    assert!(summary.contains("## 2 regressions") && !summary.contains("img"), "{summary}");
     let page = folder.read("compared/compare.html");
     has(&page, &["=1+1 &lt;img src=x&gt;", "id=\"scatter\"", "id=\"cdf\"", "class=\"sortable\""]);
     assert!(!page.contains("<img"));
@@ -162,22 +163,22 @@ fn an_option_that_the_new_version_lacks_is_a_regression_and_stands_in_every_file
 
 #[test]
 fn another_optimum_is_a_regression_unless_the_reference_is_proven_wrong() {
-    // Z3 4.15.3 says that the largest `a` is 0.
-    let script = "(set-option :opt.priority box)(declare-const a Real)(declare-const b Real)\
-                  (assert (< a 5))(maximize a)(maximize b)(check-sat)";
+    // Z3 4.15.3 says that the largest `fee` is 0.
+    let script = "(set-option :opt.priority box)(declare-const fee Real)(declare-const b Real)\
+                  (assert (< fee 5))(maximize fee)(maximize b)(check-sat)";
     let folder = Folder::new(script, &["z3@4.15.3", "z3@4.8.10"]);
     let compare = |code, target, reference| {
         let solvers = format!("--target z3@{target} --reference z3@{reference}");
         folder.ends(code, &format!("compare a.smt2 {solvers} --fail-on-regression"))
     };
 
-    let optima = "the optimum of a is 0 against 5 - epsilon; z3@4.15.3 is wrong";
+    let optima = "the optimum of fee is 0 against 5 - epsilon; z3@4.15.3 gives a wrong optimum";
     has(&compare(1, "4.15.3", "4.8.10"), &["| `a` | opposite |", optima]);
-    assert!(!folder.read("compared/compare.md").contains("optimum of a"));
-    has(&compare(0, "4.8.10", "4.15.3"), &["z3@4.15.3 is wrong"]);
+    assert!(!folder.read("compared/compare.md").contains("fee"));
+    has(&compare(0, "4.8.10", "4.15.3"), &["z3@4.15.3 gives a wrong optimum"]);
 
     let matrix = folder.run("matrix a.smt2 --solver z3@4.8.10 --solver z3@4.15.3");
-    has(&matrix, &["contradict each other", "the optimum of a is 0"]);
+    has(&matrix, &["contradict each other", "the optimum of fee is 0"]);
 }
 
 #[test]

@@ -7,6 +7,8 @@ use rand::{RngExt, SeedableRng};
 use serde_json::Value;
 
 use crate::support::folder::{Folder, has};
+use crate::support::installed::solver;
+use crate::support::shell_solver::write_executable;
 
 const BAD: &str = "z3@5.5.0";
 const GOOD: &str = "z3@5.4.2";
@@ -33,8 +35,9 @@ fn every_command_finds_the_invalid_model_of_a_later_query_under_a_push() {
     let pair = format!("--target {BAD} --reference {GOOD} --limit 5s");
 
     let hunt = format!("hunt --seeds a.smt2 --strategy none {both} --fail-on-defect --out hunt");
-    has(&folder.ends(1, &hunt), &["invalid-model", finding]);
+    has(&folder.ends(1, &hunt), &["invalid-model"]);
     has(&folder.run(&format!("matrix a.smt2 --answers {both}")), &[finding]);
+    has(&folder.run(&format!("matrix a.smt2 --perturb 1 {both}")), &["| wrong |", finding]);
     has(&folder.ends(1, &format!("triage a.smt2 {pair} --fail-on-defect --out t")), &["model"]);
 
     folder.ends(1, &format!("compare a.smt2 {pair} --fail-on-regression --out c"));
@@ -80,9 +83,37 @@ fn right_optima_and_an_option_that_frees_division_accuse_nobody() {
          (assert (distinct v (bvurem v #x0)))(check-sat)(pop 1)(check-sat)",
     );
 
+    let bounded = "(declare-const n Int)(assert (< 0 n 9))";
+    let others = [
+        "(check-sat)(set-option :OPT.priority box)(maximize n)(minimize n)(check-sat)",
+        "(maximize n)(check-sat)(assert (< n 4))(check-sat-using smt)(get-objectives)",
+        "(assert-soft (> n 7) :id g)(assert-soft (< n 3) :id |g| :weight 2)(check-sat)",
+    ];
+    for (number, rest) in others.iter().enumerate() {
+        folder.write(&format!("seeds/{number}.smt2"), format!("{bounded}{rest}"));
+    }
+
     let solvers = format!("--solver {BAD} --solver {CVC5} --limit 5s");
     let said = folder.run(&format!("hunt --seeds seeds --strategy none {solvers} --out hunt"));
-    has(&said, &["2 scripts", "no defects"]);
+    has(&said, &["5 scripts", "no defects"]);
+}
+
+#[test]
+fn an_optimum_is_wrong_if_the_solvers_own_model_or_answer_contradicts_it() {
+    let folder = Folder::new("", &[GOOD]);
+    let z3 = solver(GOOD).executable;
+    let judge = |script: &str, change: &str| {
+        folder.write("a.smt2", format!("(declare-const n Int){script}(maximize n)(check-sat)"));
+        let wrapper = format!("#!/bin/sh\n'{}' \"$@\" | sed '{change}'\n", z3.display());
+        write_executable(&folder.path("z3"), &wrapper);
+        folder.run("matrix a.smt2 --answers --solver ./z3 --limit 5s")
+    };
+
+    has(&judge("(assert (< 0 n 78))", "s/^ *77)/ 70)/"), &["its own model has another value"]);
+
+    // Our evaluator cannot check a model with a square root.
+    let root = "(declare-const r Real)(assert (= (* r r) 3.0))(assert (< 0 n 78))";
+    has(&judge(root, "s/(n 77)/(n 70)/"), &["it says sat when it is asked for a better value"]);
 }
 
 #[test]
@@ -125,14 +156,17 @@ fn a_cure_of_another_solver_verifies_the_references_answer() {
     let root = "(set-logic ALL)(declare-const r Real)(assert (= (* r r) 7.0))(check-sat)";
     let folder = Folder::new(root, &[BAD, CVC5]);
 
-    folder.run(&format!(
-        "triage a.smt2 --target {CVC5} --reference {BAD} --limit 0.4s --confirm-limit 0.5s --out t"
-    ));
+    folder.link("cvc5", CVC5);
+    folder.link("z3", BAD);
+
+    // Without a cache there is no third solver.
+    let triage = "triage a.smt2 --target ./cvc5 --reference ./z3 --limit 0.4s --confirm-limit 0.5s";
+    let mut command = folder.command(&format!("{triage} --out t"));
+    let ended = command.env("MULSTRINGFUZZ_CACHE", folder.path("cache")).output().expect("a run");
+    assert!(ended.status.success(), "{ended:?}");
+
     let issue = folder.read("t/clusters/001/issue.md");
-    has(
-        &issue,
-        &["and so does cvc5@1.5.0 with --nl-cov", "Expected: `sat`", "when it was stopped"],
-    );
+    has(&issue, &["cvc5@1.5.0 with --nl-cov", "Expected: `sat`", "when it was stopped"]);
     assert!(!folder.read("t/triage.md").contains("ranked last"));
 }
 

@@ -68,5 +68,5 @@ fn solvers_of_then_stand_beside_those_that_can_be_had() {
         }
     }
     let findings = fs::read_to_string(tables.join("findings.csv")).expect("a table");
-    assert!(findings.contains("\nguarded-division/001/001,refutation-unsoundness,"), "{findings}");
+    assert!(findings.contains("\nguarded-division/001/002,refutation-unsoundness,"), "{findings}");
 }

@@ -137,6 +137,10 @@ fn what_an_old_tactic_gets_wrong_is_found_without_seeds() {
         .iter()
         .map(|it| json!([it["kind"], it["seed"], it["times"]]))
         .collect();
-    assert_eq!(found, [json!(["refutation-unsoundness", "qf-bv 46", 1])]);
+    // Both solvers say `sat` to the first, so only the check of a batch's models shows it.
+    assert_eq!(
+        found,
+        [json!(["invalid-model", "qf-bv 45", 1]), json!(["refutation-unsoundness", "qf-bv 46", 1])]
+    );
     assert_eq!(hunted["instances"], 80);
 }

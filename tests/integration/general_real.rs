@@ -59,7 +59,7 @@ fn an_objective_is_the_one_command_that_stays_and_only_z3_gets_its_test() {
     assert_eq!(list["defects"][0]["cause"]["needs"], serde_json::json!(["objective"]), "{list}");
     has(
         &folder.read("t/clusters/001/report.md"),
-        &["`mod` and an objective.", "An objective may be unbounded", "No optimum was checked"],
+        &["`mod` and an objective.", "An objective may be unbounded"],
     );
 
     let reduced = folder.read("t/clusters/001/reduced.smt2");

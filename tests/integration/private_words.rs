@@ -142,7 +142,7 @@ fn a_finding_keeps_only_the_values_that_it_needs_and_names_them() {
         "hunt --seeds a.smt2 --strategy none --solver fragile --profiles own.toml \
          --minimise none --out hunt",
     );
-    has(&said, &["keeps these values, which its defect needs: \"10.1.0.1\"\n"]);
+    has(&said, &["keeps these values, which its defect may need: \"10.1.0.1\"\n"]);
     let page = folder.read("hunt/findings/001/finding.md");
     assert!(
         page.contains("10.1.0.1") && !page.contains("5105") && !page.contains("1984"),

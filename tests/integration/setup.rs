@@ -31,7 +31,7 @@ fn one_command_installs_all_that_is_missing_and_nothing_is_downloaded_before() {
     };
     insta::assert_snapshot!(
         refusal(),
-        @"error: missing software (g++ of GCC 12 to 16; python3 with pip; ar; make) is needed to set up z3str3, cvc4, z3@5.4.1, z3str3-gcov; on Debian or Ubuntu, run as root: apt-get install g++ python3 python3-pip binutils make"
+        @"error: missing software (g++ of GCC 12 to 16; python3 with pip; ar; make) is needed to set up z3str3, cvc4, z3@5.5.0, z3str3-gcov; on Debian or Ubuntu, run as root: apt-get install g++ python3 python3-pip binutils make"
     );
     for name in ["python3", "ar", "make"] {
         program(folder.path(), name, "");

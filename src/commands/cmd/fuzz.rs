@@ -329,7 +329,7 @@ impl Arguments {
     fn scope(&self) -> Scope {
         match &self.resume {
             Some(root) => job::scope_of(root),
-            None if self.fail_on_regression => Scope::Confirmed,
+            None if self.fail_on_regression => Scope::StillJudged,
             None if self.fail_on_defect => Scope::Reported,
             None => Scope::Unrefuted,
         }

@@ -114,7 +114,7 @@ pub(crate) struct Ended {
 pub(crate) fn sum_up(compared: &Compared, has_new_regression: bool) -> Gate {
     let outcomes = || compared.queries.iter().map(|row| &row.outcome);
     let refused = outcomes().filter(|it| it.is_run_by_neither()).count();
-    let unchecked = outcomes().filter(|it| it.lacks_model_check).count();
+    let unchecked = outcomes().filter(|it| it.lacks_check).count();
     let unreadable = compared.left_out.iter().filter(|it| !it.reason.contains(NO_QUERY)).count();
     let unsettled = if compared.has_all_verdicts {
         "left unsettled (see the details in compare.md)"
@@ -125,15 +125,18 @@ pub(crate) fn sum_up(compared: &Compared, has_new_regression: bool) -> Gate {
     let is_solved =
         |row: &Row| row.solving_seconds().is_some_and(|it| it.target.or(it.reference).is_some());
 
+    let is_checked =
+        |row: &Row| row.regression || row.outcome.verdict == Verdict::Wrong || is_solved(row);
+
     let gaps = [
         describe_gap(compared.count(Verdict::Unsettled), unsettled),
-        describe_gap(unchecked, "with a model of the target that could not be checked"),
+        describe_gap(unchecked, "with a model or optimum that could not be checked"),
         describe_gap(unreadable, "could not be read"),
         describe_gap(refused, "refused by both solvers, or crashed them"),
     ];
     Gate {
         has_found: has_new_regression,
-        has_checked: compared.queries.iter().any(|it| it.regression || is_solved(it)),
+        has_checked: compared.queries.iter().any(is_checked),
         gaps: gaps.into_iter().flatten().collect(),
     }
 }

@@ -76,12 +76,14 @@ impl SolverList {
             "{:<12} {:<10} {:<14} {:<11} summary",
             "name", "version", "health", "dialect"
         )?;
-        for Row { name, version, health, path, dialect, summary, rejects, installed, .. } in
-            &self.rows
-        {
+        for row in &self.rows {
+            let Row { name, version, health, path, dialect, summary, rejects, installed, .. } = row;
             writeln!(output, "{name:<12} {version:<10} {health:<14} {dialect:<11} {summary}")?;
             if let Some(path) = path {
                 writeln!(output, "  {}", path.display())?;
+            }
+            if !row.confined && describe_missing_confinement().is_none() {
+                writeln!(output, "  not confined: its profile allows the network, or all writes")?;
             }
             if installed.iter().any(|it| it != version) && !self.is_named {
                 writeln!(output, "  installed: {}", installed.join(" "))?;

@@ -220,8 +220,9 @@ mod tests {
         assert_eq!(named(folder.path()), ["a"]);
         assert_eq!(named(&cluster.join(PATTERN)), ["a"]);
         assert!(patterns_at(&[cluster.join("reduced.smt2")]).is_err());
-        let confirmed =
-            || patterns_within(&[folder.path().into()], Scope::Confirmed).expect("patterns").len();
+        let confirmed = || {
+            patterns_within(&[folder.path().into()], Scope::StillJudged).expect("patterns").len()
+        };
         assert_eq!(confirmed(), 0);
         std::fs::write(cluster.join(ISSUE), "").expect("a file");
         assert_eq!(confirmed(), 1);

@@ -132,7 +132,8 @@ impl Agreement {
 }
 
 impl Clue {
-    pub(super) const STRONGEST_FIRST: [Clue; 23] = [
+    /// Its length keeps a new clue from being forgotten here.
+    pub(super) const STRONGEST_FIRST: [Clue; Clue::Stacks as usize + 1] = [
         Clue::Commit,
         Clue::ChangedFunction,
         Clue::Kind,

@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn the_clues_are_asked_in_the_order_of_their_strength() {
-        assert!(Clue::STRONGEST_FIRST.is_sorted());
+        assert!(Clue::STRONGEST_FIRST.is_sorted_by(|one, next| one < next));
     }
 
     #[test]

@@ -71,7 +71,7 @@ impl Outcome {
     /// Takes in what each solver has got wrong by itself. A fault that both have is no regression.
     pub(crate) fn apply_results(&mut self, results: &Pair<CheckedResults>, names: Pair<&str>) {
         self.models = results.map(|it| it.models);
-        self.lacks_model_check = results.target.unchecked.is_some();
+        self.lacks_check |= results.target.unchecked.is_some();
         self.is_newly_wrong = results.target.is_worse_than(&results.reference);
 
         for role in Role::BOTH {

@@ -27,7 +27,10 @@ pub(super) fn add(outcome: &mut Outcome, query: &Script, solvers: Pair<&dyn Prov
         }
     }
     if lacks_optima(query, runs) {
-        outcome.notes.push("the optima are not compared".to_owned());
+        outcome.lacks_check = true;
+        outcome.notes.push(
+            "the optima are not compared: one is missing, inexact, or of a Pareto front".to_owned(),
+        );
     }
 
     // Another solver has other options by design, but an upgrade must take what worked before.

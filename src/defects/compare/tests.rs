@@ -140,7 +140,10 @@ fn optima_are_answers() {
 
     let equal = compare("sat\n(objectives (n 7.0))");
     assert_eq!((equal.verdict, equal.notes.len()), (Verdict::Same, 0));
-    assert_eq!(compare("sat\n").notes, ["the optima are not compared"]);
+    assert_eq!(
+        compare("sat\n").notes,
+        ["the optima are not compared: one is missing, inexact, or of a Pareto front"]
+    );
 }
 
 #[test]

@@ -120,9 +120,9 @@ pub(crate) struct Outcome {
     /// Whether the target has a wrong model or optimum that the reference lacks.
     #[serde(skip)]
     pub(super) is_newly_wrong: bool,
-    /// Whether a model of the target has gone unchecked, although it can print them.
+    /// Whether an optimum has gone unchecked, or a model of a target that can print them.
     #[serde(skip)]
-    pub(crate) lacks_model_check: bool,
+    pub(crate) lacks_check: bool,
     /// What was left out or changed, was not compared, or has met its own resource limit.
     pub(crate) notes: Vec<String>,
     /// Whether the target runs only without a part of the query that its other version takes.

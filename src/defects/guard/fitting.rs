@@ -113,8 +113,19 @@ impl Fitting<'_> {
             anyhow::Ok(guards)
         })?;
 
-        // If no copy tells the versions apart, nothing shows which values the defect needs.
-        let kept = needed.as_ref().unwrap_or(renaming.values());
+        // If no copy tells the versions apart, the test keeps only the values that its answers need.
+        let keeps_answers = |kept: &Values| {
+            if !tried.contains_key(kept) {
+                tried.insert(kept.clone(), self.fit_copy(script, kept)?);
+            }
+            anyhow::Ok(tried[kept].is_some())
+        };
+        let kept = match needed {
+            None => find_needed_values(renaming.values(), keeps_answers)?,
+            found => found,
+        };
+
+        let Some(kept) = &kept else { return Ok(None) };
         let Some((fitted, passing)) = tried.remove(kept).flatten() else { return Ok(None) };
         let needs_original = passing != Passing::OnlyGood
             && self.good.is_some()

@@ -186,7 +186,7 @@ fn expected(
 ) -> anyhow::Result<Vec<Option<Answer>>> {
     let commented = directives(text, "EXPECT:").filter(|_| beside.is_none());
     let lines = commented.chain(beside.iter().flat_map(|it| it.lines()));
-    let listed: Vec<_> = lines.filter_map(Answer::said).map(Some).collect();
+    let listed: Vec<_> = lines.map(str::trim).filter_map(Answer::said).map(Some).collect();
     let queries = script.queries().count();
     if !listed.is_empty() {
         ensure!(

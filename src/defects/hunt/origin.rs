@@ -85,7 +85,7 @@ impl Jury<'_> {
         said: &Testimony,
     ) -> Result<Conduct, OracleError> {
         let check = self.check.of_optima(solver);
-        Ok(match self.pay(|seconds| check.find_wrong(shown.script(), &said.optima, seconds))? {
+        Ok(match self.pay(|seconds| check.find_wrong(shown.script(), said, seconds))? {
             Some(_) => Conduct::WrongAlike,
             None if said.optima.is_empty() => Conduct::Unclear,
             None => Conduct::Right,

@@ -64,7 +64,7 @@ pub(crate) fn with_only<'a>(script: &'a Script, kept: &[usize]) -> Cow<'a, Scrip
     Cow::Owned(script)
 }
 
-/// For each query, whether an objective or a soft assertion is in force.
+/// For each query, whether an objective or a soft assertion is in force. A tactic ignores those.
 pub(crate) fn list_optimising(script: &Script) -> Vec<bool> {
     let mut level = 0_u64;
     let mut of_oldest = None;
@@ -79,7 +79,9 @@ pub(crate) fn list_optimising(script: &Script) -> Vec<bool> {
             }
             _ if command.is_other("reset") => (level, of_oldest) = (0, None),
             _ if command.is_optimised() => of_oldest = of_oldest.or(Some(level)),
-            _ if command.is_query() => optimising.push(of_oldest.is_some()),
+            _ if command.is_query() => {
+                optimising.push(of_oldest.is_some() && !command.has_tactic())
+            }
             _ => {}
         }
     }

@@ -63,9 +63,9 @@ impl<'a> AnswerCheck<'a> {
             findings.splice(0..0, proven);
         }
 
-        for testimony in said.iter().filter(|_| !has_recursion) {
+        for testimony in said {
             let Some(prover) = self.find_prover(testimony) else { continue };
-            let wrong = self.of_optima(prover).find_wrong(script, &testimony.optima, seconds)?;
+            let wrong = self.of_optima(prover).find_wrong(script, testimony, seconds)?;
             findings.extend(wrong.map(|(_, finding)| finding));
         }
         Ok(findings)

@@ -46,6 +46,7 @@ pub(crate) fn has_unknown_meaning(script: &Script) -> bool {
 /// script or the solver's `options` may ask for that.
 pub(crate) fn lists_optima(script: &Script, options: &str) -> bool {
     let asks = |text: &str| {
+        let text = text.to_lowercase();
         text.contains("opt.priority") && ["pareto", "box"].iter().any(|it| text.contains(it))
     };
     let is_asking = |it: &Command| matches!(it, Command::Other(text) if asks(text.as_str()));
@@ -104,7 +105,8 @@ const THEORIES_OFF: [&str; 6] = [
     "arith.solver 0",
 ];
 /// Options that decide what is printed and where, which whoever reads an output decides.
-const OPTIONS_OF_OUTPUT: [&str; 5] = [
+const OPTIONS_OF_OUTPUT: [&str; 6] = [
+    ":pp.decimal",
     ":produce-models",
     ":print-success",
     ":regular-output-channel",

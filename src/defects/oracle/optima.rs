@@ -72,7 +72,11 @@ impl Priority {
     pub(super) fn of(script: &Script, command_line: &str) -> Self {
         let list_settings = |commands: &[Command]| -> Vec<&str> {
             let of_command = |command: &Command| match command {
-                Command::Other(text) if command.option_name() == Some(PRIORITY) => {
+                Command::Other(text)
+                    if command
+                        .option_name()
+                        .is_some_and(|it| it.eq_ignore_ascii_case(PRIORITY)) =>
+                {
                     Some(text.as_str())
                 }
                 _ => None,
@@ -118,7 +122,11 @@ pub(crate) fn read_optima(script: &Script, command_line: &str, output: &str) -> 
     let priority = Priority::of(script, command_line);
 
     let responses = split_output(output).1.into_iter().enumerate();
-    let satisfied = responses.filter(|(_, it)| it.answer == Answer::Sat);
+    // After a tactic, Z3 prints the optima of an earlier query.
+    let queries: Vec<usize> = script.queries().collect();
+    let has_tactic =
+        |query: usize| queries.get(query).is_some_and(|&it| script.commands[it].has_tactic());
+    let satisfied = responses.filter(|(query, it)| it.answer == Answer::Sat && !has_tactic(*query));
     satisfied
         .filter_map(|(query, it)| read_list(it.text.trim_start(), query, priority))
         .flatten()

@@ -98,4 +98,10 @@ mod tests {
         assert_eq!(list_models("unsat\n(error \"none\")\n(error \"unknown x\")\nsat\n()"), [""]);
         assert!(list_models("(error \"unknown x\")\nsat\n()").is_empty());
     }
+
+    #[test]
+    fn a_constructor_on_a_line_of_its_own_is_no_answer() {
+        let model = "(\n  (define-fun s () State\n    (both\n      unknown\n      sat))\n)";
+        assert_eq!(list_models(&format!("sat\n{model}\nsat\n()")), [model, "()"]);
+    }
 }

@@ -4,7 +4,6 @@
 use serde::{Deserialize, Serialize};
 
 use super::OracleError;
-use super::caveats::has_open_answer;
 use super::commands::with_only;
 use super::correctness::{Truth, judge};
 use super::each_query::AnswerCheck;
@@ -75,9 +74,8 @@ impl<'a> AnswerCheck<'a> {
             None => ask(prover).inspect(|it| seconds += it.seconds())?,
         };
 
-        let optima = if has_open_answer(script) { &[] } else { &said.optima[..] };
         let (wrong_optimum, of_optimum) =
-            self.of_optima(prover).find_wrong(script, optima, &mut seconds)?.unzip();
+            self.of_optima(prover).find_wrong(script, &said, &mut seconds)?.unzip();
         let findings = judge(Truth::Unknown, None, std::slice::from_ref(&said));
 
         let unchecked = said.list_unchecked_models().next().filter(|_| said.form.model);

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::OracleError;
 use super::optima::{Optimum, read_optima};
 use super::prover::{Form, ModelReply, Prover, Question, Reply};
-use super::queries::up_to;
+use super::queries::{spread, up_to};
 use super::responses::{Response, list_valid_responses};
 use super::worth::{CheckedModel, ModelVerdict, check_models};
 use msf_smt::semantics::evaluate::Limits;
@@ -26,7 +26,6 @@ const MODEL_FACTOR: u32 = 2;
 
 /// What one solver says about one script.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[serde(remote = "Self")]
 pub(crate) struct Testimony {
     /// The solver, as the user names it.
     pub solver: String,
@@ -43,7 +42,7 @@ pub(crate) struct Testimony {
     /// `unknown`.
     pub answers: Vec<String>,
     /// One for each `sat`, in order.
-    #[serde(default)]
+    #[serde(flatten, with = "super::worth::by_query")]
     pub models: Vec<CheckedModel>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub optima: Vec<Optimum>,
@@ -51,7 +50,7 @@ pub(crate) struct Testimony {
     /// did not confirm them all.
     pub own_check: Option<Answer>,
     /// The query whose model the solver itself has refuted, if it has.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "num_traits::Zero::is_zero")]
     pub refuted_query: usize,
     /// The command line of that check.
     #[serde(default)]
@@ -248,7 +247,14 @@ impl Testimony {
         // Where both have looked at a model, our evaluator decides.
         let is_overruled = matches!(checked.timed.answer, Answer::InvalidModel(_))
             && (self.holds(self.refuted_query) || !self.says(self.refuted_query, "sat"));
-        if !is_overruled {
+        // A run that ends well but has lost a `sat` has not checked that model.
+        let answers =
+            spread(script.queries().count(), checked.output.lines(), &checked.timed.answer);
+        let has_ended = checked.timed.answer.is_solved() || checked.timed.answer.gives_up();
+        let lacks_model =
+            has_ended && self.models.iter().any(|it| answers.get(it.query) != Some(&Answer::Sat));
+
+        if !is_overruled && !lacks_model {
             self.check_command = Some(checked.command);
             self.own_check = Some(checked.timed.answer);
         }

@@ -3,9 +3,11 @@
 //! Two plain queries test the claim that 7 is the maximum of `x`:
 //!
 //! ```text
-//! (assert (> x 7))   a model that holds refutes the claim, whoever finds it
+//! (assert (> x 7))   a model that holds refutes the claim, and so does the solver's own `sat`
 //! (assert (>= x 7))  the solver contradicts itself if it says `unsat`
 //! ```
+//!
+//! The solver's model must also have `x` = 7.
 
 use std::cmp::Ordering;
 use std::time::Duration;
@@ -15,14 +17,16 @@ use num_rational::BigRational;
 use num_traits::Signed;
 
 use super::OracleError;
+use super::caveats::has_open_answer;
 use super::commands::with_only;
 use super::correctness::{Finding, FindingKind};
-use super::model::has_option_of_meaning;
+use super::model::{has_option_of_meaning, lists_optima};
 use super::optima::{Optimum, Priority};
 use super::prover::Prover;
 use super::queries::{plain_query, to_query};
 use super::testimony::Testimony;
 use super::verification::are_independent;
+use super::worth::{ModelVerdict, verdict};
 use msf_smt::smtlib::dialect::Dialect;
 use msf_smt::smtlib::expression::children;
 use msf_smt::smtlib::parser::{ParseOptions, parse};
@@ -41,9 +45,11 @@ struct Objective {
 }
 
 /// The objectives among these commands, in the order in which Z3 prints their optima. The soft
-/// assertions with one `:id` are one objective: the weight of those that fail.
+/// assertions with one `:id` are one objective: the weight of those that fail. The list ends before
+/// one with a negative weight, which Z3 turns round without always saying so.
 fn list_objectives(commands: &[Command]) -> Option<Vec<Objective>> {
     let mut all: Vec<(Option<&str>, Objective)> = Vec::new();
+    let mut negative = Vec::new();
     for command in commands {
         let Command::Other(text) = command else { return None };
         let [name, term, ref attributes @ ..] = children(text.as_str())?[..] else { return None };
@@ -56,10 +62,11 @@ fn list_objectives(commands: &[Command]) -> Option<Vec<Objective>> {
         let find = |keys: &[&str]| {
             attributes.array_windows().find(|[key, _]| keys.contains(key)).map(|&[_, it]| it)
         };
-        let group = Some(find(&[":id"]).unwrap_or_default());
-        // Z3 turns a negative weight round, and does not always say so.
+        let group = Some(find(&[":id"]).unwrap_or_default().trim_matches('|'));
         let weight = find(&[":weight", ":dweight"]).unwrap_or("1");
-        weight.starts_with(|it: char| it.is_ascii_digit()).then_some(())?;
+        if !weight.starts_with(|it: char| it.is_ascii_digit()) {
+            negative.push(group);
+        }
 
         let cost =
             format!("(ite {term} 0.0 {weight}{})", if weight.contains('.') { "" } else { ".0" });
@@ -71,7 +78,9 @@ fn list_objectives(commands: &[Command]) -> Option<Vec<Objective>> {
             )),
         }
     }
-    Some(all.into_iter().map(|(_, objective)| objective).collect())
+
+    let known = all.into_iter().take_while(|(group, _)| !negative.contains(group));
+    Some(known.map(|(_, objective)| objective).collect())
 }
 
 /// That an objective is equal to a number, or on this side of it.
@@ -157,6 +166,19 @@ impl Problem {
         Some((script, bound.print(&self.objectives[place].term)))
     }
 
+    /// Whether the solver's model, which holds, has another value than its optimum.
+    fn is_missed_by(&self, said: &Testimony, claimed: &Optimum, dialect: Dialect) -> bool {
+        let Ok((number, Ordering::Equal)) = claimed.split() else { return false };
+        let bound = Bound { side: Ordering::Equal, is_strict: false, number };
+        let Some((script, _)) = self.ask(claimed.place, Some(bound)) else { return false };
+
+        said.holds(claimed.query)
+            && matches!(
+                verdict(said.model(claimed.query), &script, dialect),
+                ModelVerdict::Refuted(_)
+            )
+    }
+
     /// Under the lexicographic order, the later objectives keep this one at its optimum.
     fn fix(&mut self, optimum: &Optimum) -> Option<()> {
         let (number, _) = optimum.split().ok()?;
@@ -182,21 +204,33 @@ impl OptimumCheck<'_> {
     pub(crate) fn find_wrong<'o>(
         self,
         script: &Script,
-        optima: &'o [Optimum],
+        said: &'o Testimony,
         seconds: &mut f64,
     ) -> Result<Option<(&'o Optimum, Finding)>, OracleError> {
-        if optima.is_empty()
+        if said.optima.is_empty()
+            || has_open_answer(script)
             || has_option_of_meaning(script)
             || script.commands.iter().any(Command::is_unknown)
         {
             return Ok(None);
         }
-        let is_ordered = Priority::of(script, self.solver.name()) == Priority::Lexicographic;
 
-        for of_query in optima.chunk_by(|one, other| one.query == other.query) {
+        // If the priority changes within the script, only a first objective has one meaning.
+        let is_ordered = !lists_optima(script, self.solver.name());
+        let is_independent = Priority::of(script, self.solver.name()) == Priority::Independent;
+        let most = if is_ordered || is_independent { usize::MAX } else { 1 };
+
+        for of_query in said.optima.chunk_by(|one, other| one.query == other.query) {
             let Some(mut problem) = Problem::of(script, of_query[0].query) else { continue };
-            for claimed in of_query {
-                if let Some((why, evidence)) = self.refute(&problem, claimed, seconds)? {
+            for claimed in of_query.iter().take(most) {
+                let by_own_model = || {
+                    let lines = said.model(claimed.query).lines().map(str::to_owned).collect();
+                    (is_ordered && problem.is_missed_by(said, claimed, self.solver.dialect()))
+                        .then_some(("its own model has another value", lines))
+                };
+
+                let refutation = self.refute(&problem, claimed, seconds)?.or_else(by_own_model);
+                if let Some((why, evidence)) = refutation {
                     let place = to_query(claimed.query, script.queries().count());
                     let does = format!("gives a wrong optimum{place}: {why}");
                     let claim =
@@ -228,13 +262,27 @@ impl OptimumCheck<'_> {
             return Ok(None);
         };
 
-        if let Some((script, bound)) = problem.ask(claimed.place, Bound::beating(claimed, better))
-            && let Some(holder) = self.seek_model(&script, seconds)?.last().filter(|it| it.holds(0))
-        {
-            let intro =
-                format!("this model of {} satisfies the assertions and {bound}:", holder.solver);
-            let lines = [intro.as_str()].into_iter().chain(holder.model(0).lines());
-            return Ok(Some(("a model has a better value", lines.map(str::to_owned).collect())));
+        if let Some((script, bound)) = problem.ask(claimed.place, Bound::beating(claimed, better)) {
+            let said = self.seek_model(&script, seconds)?;
+
+            if let Some(holder) = said.last().filter(|it| it.holds(0)) {
+                let intro = format!(
+                    "this model of {} satisfies the assertions and {bound}:",
+                    holder.solver
+                );
+                let lines = [intro.as_str()].into_iter().chain(holder.model(0).lines());
+                return Ok(Some((
+                    "a model has a better value",
+                    lines.map(str::to_owned).collect(),
+                )));
+            }
+            if said[0].says(0, "sat")
+                && !said[0].model_is_wrong()
+                && !said.iter().any(|it| it.says(0, "unsat"))
+            {
+                let evidence = vec![format!("it answers sat to the assertions with {bound}")];
+                return Ok(Some(("it says sat when it is asked for a better value", evidence)));
+            }
         }
 
         let Some((script, bound)) = problem.ask(claimed.place, Bound::reaching(claimed, better))
@@ -246,7 +294,7 @@ impl OptimumCheck<'_> {
             said[0].says(0, "unsat") && !said.iter().any(|it| it.says(0, "sat"));
         let evidence = || vec![format!("it answers unsat to the assertions with {bound}")];
         Ok(contradicts_itself
-            .then(|| ("by its own answer, no model reaches that value", evidence())))
+            .then(|| ("it says unsat when it is asked for that value", evidence())))
     }
 
     /// What the solver and then the others say, until a model holds or an independent one finds none.

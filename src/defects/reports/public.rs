@@ -53,7 +53,7 @@ impl Withheld {
 /// Tells the user which values a text for others still has.
 pub(crate) fn name_kept_values(text: &str, renaming: &Renaming) {
     if let Some(values) = renaming.name_kept_values() {
-        note::warn_once(&format!("{text} keeps these values, which its defect needs: {values}"));
+        note::warn_once(&format!("{text} keeps these values, which its defect may need: {values}"));
     }
 }
 

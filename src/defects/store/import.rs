@@ -139,7 +139,8 @@ pub(crate) enum Scope {
     /// Only those that it has reported, so that none hides a defect that nobody was told of.
     Reported,
     /// Of those, only the ones whose judgement still holds, so that none hides a regression.
-    Confirmed,
+    #[serde(rename = "confirmed")]
+    StillJudged,
 }
 
 /// How far a later run can rely on an earlier one.
@@ -222,7 +223,7 @@ fn name_defect(number: u32) -> String {
     format!("defect {number:03}")
 }
 
-/// The scripts that [`Scope::Confirmed`] leaves out, the reduced ones first.
+/// The scripts that [`Scope::StillJudged`] leaves out, the reduced ones first.
 pub(crate) fn unconfirmed(store: &Store, standing: &Standing) -> Vec<Script> {
     let scripts = find_unconfirmed(store, standing).into_iter().filter(|it| it.growing().is_none());
     scripts.map(|entry| entry.script().clone()).collect()
@@ -252,14 +253,14 @@ pub(crate) fn unconfirmed_templates(store: &mut Store, other: &Store, standing: 
 fn find_unconfirmed<'a>(store: &'a Store, standing: &Standing) -> Vec<&'a Entry> {
     let mut covered = HashSet::new();
     for (cause, probable) in store.grouping.with_probable(&store.entries) {
-        if is_reported(store, cause.best, Scope::Confirmed, standing) {
+        if is_reported(store, cause.best, Scope::StillJudged, standing) {
             let sample = choose_varied(&probable, MOST_PROBABLE, &store.entries);
             covered.extend(probable.into_iter().filter(|id| !sample.contains(id)));
         }
     }
 
     let is_open =
-        |id: usize| !is_reported(store, id, Scope::Confirmed, standing) && !covered.contains(&id);
+        |id: usize| !is_reported(store, id, Scope::StillJudged, standing) && !covered.contains(&id);
     let mut open: Vec<&Entry> =
         met(store).filter(|&(id, _)| is_open(id)).map(|(_, it)| it).collect();
     let hidden = store.defects().flat_map(|cause| cause.hidden_regressions(&store.entries));

@@ -262,10 +262,10 @@ fn reduced_scripts_with_one_shared_operator_are_joined_only_by_their_stacks() {
 #[test]
 fn known_causes_are_not_reported_and_stay_known_the_next_night() {
     let (mut second, mut third) = (of(&[BOTH, PRODUCT]), of(&[AT, ATOMS[4], ATOMS[5]]));
-    know(&mut second, &of(&[AT]), "first", Scope::Confirmed);
+    know(&mut second, &of(&[AT]), "first", Scope::StillJudged);
     let reason = List::of(&second, None).dropped[0].reason.to_string();
     assert_eq!(reason, "the same defect as the known defect 001 of first");
-    know(&mut third, &second, "second", Scope::Confirmed);
+    know(&mut third, &second, "second", Scope::StillJudged);
     assert_eq!(groups(&third), [[2]]);
 }
 
@@ -274,7 +274,7 @@ fn an_unconfirmed_cause_is_either_known_or_left_to_confirm() {
     let mut first = of(&[AT]);
     add_reduced_with(&mut first, NUMBER, |_| {});
     assert_eq!(import::unconfirmed(&first, &import::Standing::default()), [script(NUMBER)]);
-    for (scope, new) in [(Scope::Unrefuted, 0), (Scope::Confirmed, 1)] {
+    for (scope, new) in [(Scope::Unrefuted, 0), (Scope::StillJudged, 1)] {
         let mut second = of(&[AT, NUMBER]);
         know(&mut second, &first, "first", scope);
         assert_eq!(second.defects().count(), new);

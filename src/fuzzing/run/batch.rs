@@ -19,6 +19,7 @@ use crate::fuzzing::record::format::{EvaluationRow, FirstRanking};
 use crate::fuzzing::record::{Recorded, ScreeningDetails};
 use crate::fuzzing::screen::is_users_seed;
 use msf_smt::smtlib::dialect::Dialect;
+use msf_smt::smtlib::parser::name_dialect;
 use msf_solvers::coverage::reward;
 use msf_solvers::evaluate::EvaluateError;
 use msf_solvers::evaluate::evaluation::{BredScript, Evaluated, Observation, Screened};
@@ -251,7 +252,7 @@ impl<'a> FuzzRun<'a> {
         let known = known.without_partial_counts(&self.setup);
         let evaluated = &*known.evaluated;
         // What cannot be written in the target's dialect was rejected on that ground.
-        let text = evaluated.bred.script.to_file_text(self.setup.dialect);
+        let text = evaluated.bred.script.to_text(self.setup.dialect);
         let (text, charged_seconds) = (text.unwrap_or_default(), Some(self.charge(&known)));
         let ranking = FirstRanking {
             coverage_score: self.score_now(evaluated),
@@ -279,7 +280,12 @@ impl<'a> FuzzRun<'a> {
             && observed.reference.answer.is_solved()
             && observed.reference.cpu_seconds <= clearly_within(config.limit).as_secs_f64();
         if evaluated.valid && (gives_up || is_lost || known.is_slow(config)) {
-            self.save_candidate(&known, text, answered_by, samples)?;
+            self.save_candidate(
+                &known,
+                name_dialect(text, self.setup.dialect),
+                answered_by,
+                samples,
+            )?;
             self.state.totals.candidates += 1;
             self.shown.candidates += 1;
         }

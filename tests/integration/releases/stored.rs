@@ -125,11 +125,15 @@ impl Left {
             );
         }
         for folder in ["population", "defects", "suspects"] {
-            assert!(
-                self.contents(&format!("{out}/{folder}"))
-                    == self.contents(&format!("{run}/{folder}")),
-                "{run}: {folder}"
-            );
+            // Earlier releases did not name the dialect of a script with old escapes.
+            let read = |of: &str| {
+                let files = self.contents(&format!("{of}/{folder}")).into_iter();
+                let header = b"(set-info :smt-lib-version 2.5)\n";
+                Vec::from_iter(
+                    files.map(|(name, bytes)| (name, bytes.trim_prefix(header).to_vec())),
+                )
+            };
+            assert!(read(out) == read(run), "{run}: {folder}");
         }
         let recorded = self.json(&format!("{run}/summary.json"));
         for key in [

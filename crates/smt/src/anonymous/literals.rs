@@ -20,12 +20,11 @@ pub(super) struct Literals {
 /// Whether a literal has too few different letters for a word, but more than a reducer leaves. It
 /// may be an address such as `10.0.0.1`, or a code.
 pub(super) fn is_short_value(source: &str) -> bool {
-    let code_points = read(source);
-    let letters = collect_letters(&code_points);
+    let letters = collect_letters(&read(source));
 
     let is_plain =
         letters.chars().all(|it| it == 'a' || it == 'b') || source == "0" || source == "1";
-    !is_plain && is_meaningless(&letters) && !may_end_in_escape(&code_points)
+    !is_plain && is_meaningless(&letters) && !ends_in_escape(source)
 }
 
 fn read(source: &str) -> Vec<u32> {
@@ -39,8 +38,9 @@ fn collect_letters(code_points: &[u32]) -> String {
 }
 
 /// A piece of a template may end within an escape, whose digits are no words.
-fn may_end_in_escape(code_points: &[u32]) -> bool {
-    code_points.contains(&u32::from(b'\\'))
+fn ends_in_escape(source: &str) -> bool {
+    let after = source.rsplit_once("\\u").map(|(_, after)| after.trim_prefix('{'));
+    after.is_some_and(|it| it.len() < 6 && it.chars().all(|it| it.is_ascii_hexdigit()))
 }
 
 impl Literals {
@@ -49,7 +49,7 @@ impl Literals {
     pub(super) fn replace(&mut self, source: &str, is_value: bool) -> String {
         let old = read(source);
         let has_meaning =
-            is_value || (!is_meaningless(&collect_letters(&old)) && !may_end_in_escape(&old));
+            is_value || (!is_meaningless(&collect_letters(&old)) && !ends_in_escape(source));
 
         let mut new = Vec::with_capacity(old.len());
         for run in old.chunk_by(|&one, &other| is_in_word(one) && is_in_word(other)) {

@@ -15,7 +15,7 @@ const RESERVED: &str = "! _ -> @ as let forall exists lambda choice match case p
 const NAMESPACES: &str = "bag char ff fp int nullable re real rel sep seq set str table tuple";
 const ATTRIBUTES: &str = ":named :pattern :no-pattern :qid :skolemid :weight :lblpos :lblneg \
     :fun-def :pool :inst-add-to-pool :skolem-add-to-pool :quant-inst-max-level";
-const INDEXED_BY_VALUES: &str = "re.loop re.^ divisible char";
+const INDEXED_BY_VALUES: &str = "re.loop re.^ divisible char pble pbge pbeq";
 /// How the options end whose value is a file.
 const OF_FILES: [&str; 7] = ["file", "file_name", "channel", "log", "prefix", "out", ":err"];
 

@@ -51,6 +51,7 @@ fn literals_keep_their_lengths_and_their_equal_words() {
         r#"(assert (= "aabc-0012" "aabc" "aabd" "abba" "abc"))"#
     );
     assert_eq!(rename(r#"(assert (= "jo@x.cc 10.0.22"))"#), r#"(assert (= "ab@b.ac 01.1.02"))"#);
+    assert_eq!(rename(r#"(assert "\u{5c}12 34\u{5c}")"#), r#"(assert "\u{5c}01 02\u{5c}")"#);
 }
 
 #[test]

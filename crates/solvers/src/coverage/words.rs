@@ -134,7 +134,7 @@ mod tests {
     fn stamps_tell_the_compiler() {
         assert_eq!(compiler_version(u32::from_be_bytes(*b"B22*")), "12.2");
         assert_eq!(compiler_version(u32::from_be_bytes(*b"A94*")), "9.4");
-        let stamps = [b"B14*", b"B22*", b"B33*", b"B42*", b"B52*", b"B61*"];
+        let stamps = [b"B14*", b"B22*", b"B33*", b"B42*", b"B62*", b"B71*"];
         assert_eq!(
             stamps.map(|stamp| is_supported(u32::from_be_bytes(*stamp))),
             [false, true, true, true, true, false]

@@ -239,8 +239,9 @@ impl Answer {
     }
 
     /// The answer that a line of output is: `sat`, `unsat` or `unknown`; `None` of any other line.
+    /// An indented word is a part of a value, such as a constructor named `unknown`.
     pub fn said(line: &str) -> Option<Answer> {
-        match line.trim() {
+        match line.trim_end() {
             "sat" => Some(Answer::Sat),
             "unsat" => Some(Answer::Unsat),
             "unknown" => Some(Answer::Unknown(String::new())),
@@ -320,7 +321,7 @@ impl std::fmt::Display for Answer {
 /// limit of the solver's own).
 pub fn check_sat_answers(run: &Run) -> Vec<Answer> {
     let mut answers = Vec::new();
-    for line in run.stdout_text().lines().map(str::trim) {
+    for line in run.stdout_text().lines().map(str::trim_end) {
         if let Some(answer) = Answer::said(line) {
             answers.push(answer);
         } else if matches!(line, "timeout" | "cvc5 interrupted by timeout.") {

@@ -19,6 +19,9 @@ use msf_smt::smtlib::script::Script;
 use msf_smt::text::log::find_origin;
 use msf_support::digest::half_of;
 
+/// Words of our own messages that a query has too, and that tell nothing about it.
+const OWN_WORDS: &str = "check sat unsat soft model a 1 2 3 4 5 6 7 8 9";
+
 pub(super) struct Query {
     /// Equal for equal scripts.
     pub(super) digest: String,
@@ -41,8 +44,8 @@ impl Query {
             let word = rest.split(|it| !is_in_word(it)).next().unwrap_or_default();
             let piece = solver.unwrap_or(&rest[..word.len().max(first.len_utf8())]);
 
-            let is_plain =
-                word.chars().all(|it| it.is_ascii_alphabetic()) && !private.contains(word);
+            let is_plain = OWN_WORDS.split(' ').any(|it| it == word)
+                || (word.chars().all(|it| it.is_ascii_alphabetic()) && !private.contains(word));
             public.push_str(if solver.is_some() || word.is_empty() || is_plain {
                 piece
             } else {

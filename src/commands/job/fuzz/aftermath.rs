@@ -95,14 +95,15 @@ pub(super) fn recount(
     let own: Vec<&Defect> = found.iter().filter(|it| it.accuses_one_of(&labels)).collect();
     let deadline = Instant::now() + TIME_FOR_EXCUSES;
     interrupt.until(Some(deadline), |halt| {
-        let mut news = night.until(halt).list_findings(&own);
+        let limited = night.until(halt);
+        let mut news = limited.list_findings(&own);
         if summary.defects > 0 {
-            news.extend(night.until(halt).list_defects()?);
+            news.extend(limited.list_defects()?);
         }
 
-        summary.aftermath.excused_in = night.until(halt).list_known(&own);
+        summary.aftermath.excused_in = limited.list_known(&own);
         summary.aftermath.unchecked_fault = night.find_unchecked_fault();
-        let undecided = night.until(halt).find_undecided(&found);
+        let undecided = limited.find_undecided(&found);
         let doubts = change.into_iter().chain(list_doubts(summary, &store, undecided)).collect();
         conclude(summary, news, doubts, night)
     })

@@ -83,7 +83,7 @@ impl Earlier {
             parts_at(whole_record(path))?.iter().try_for_each(|part| earlier.add(part))?;
         }
         earlier.runs.order_by_key(|run| run.started_at);
-        earlier.defects.retain(|_, it| scope != Scope::Confirmed || !it.was_no_regression);
+        earlier.defects.retain(|_, it| scope != Scope::StillJudged || !it.was_no_regression);
         earlier.takes_over = scope != Scope::Unrefuted && !earlier.runs.is_empty();
         Ok(earlier)
     }

@@ -180,7 +180,7 @@ impl Page<'_> {
             let skipped = Outcome::Skipped(format!("no regression: {because}"));
             self.case(
                 &new.name,
-                if scope == Scope::Confirmed { skipped } else { self.failed(new) },
+                if scope == Scope::StillJudged { skipped } else { self.failed(new) },
             );
         }
     }

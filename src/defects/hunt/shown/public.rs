@@ -4,6 +4,7 @@ use super::Shown;
 use crate::defects::hunt::found::Found;
 use crate::defects::hunt::shown::report::Remarks;
 use crate::defects::oracle::OracleError;
+use crate::defects::oracle::correctness::Finding;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::suspicion::Grown;
 use crate::defects::reports::names::without_paths;
@@ -69,7 +70,9 @@ impl Shown<'_> {
         match (searched, best) {
             (Err(error @ OracleError::Run(_)), _) => Err(error.into()),
             (_, Some((page, renaming))) => {
-                name_kept_values("a finding.md", &renaming);
+                let Finding { kind, solvers, .. } = &self.finding;
+                let text = format!("finding.md on the {kind} of {}", solvers.join(", "));
+                name_kept_values(&text, &renaming);
                 finish(page?, Some(renaming.table()))
             }
             (Err(_), None) => finish(self.describe_withheld(Withheld::Unchecked), None),

@@ -75,7 +75,7 @@ fn second_night(verifier: &str) -> Store {
     judge(&mut first, 0, verifier, 10);
 
     let mut second = of(&[]);
-    know(&mut second, &first, "first", Scope::Confirmed);
+    know(&mut second, &first, "first", Scope::StillJudged);
     second
 }
 

@@ -110,7 +110,7 @@ fn a_known_change_hides_no_script_with_other_operators() {
     let mut first = of(&[]);
     add_change(&mut first, AT, SPLIT, "2");
     let mut second = of(&[]);
-    know(&mut second, &first, "first", Scope::Confirmed);
+    know(&mut second, &first, "first", Scope::StillJudged);
     let met = add_change(&mut second, AT, SPLIT, "2");
 
     let found = [BOTH, NUMBER].map(|atom| find(&mut second, atom, SPLIT));

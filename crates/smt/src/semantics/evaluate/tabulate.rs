@@ -247,7 +247,7 @@ mod tests {
             with("(define-fun k ((i Int) (j Int)) Bool (= i 3))"),
             Err(Open::Unsupported(Symbol::new("as-array")))
         );
-        let defined = "(define-fun c () (Array Int Bool) ((as const (Array Int Bool)) (= RNE RTZ)))\
+        let defined = "(define-fun c () (Array Int Bool) ((as const (Array Int Bool)) (= (sin 1.0) 0.5)))\
                        (assert (select c 3))";
         let namesake = "(define-fun c ((j Int)) (Array Int Bool) (lambda ((i Int)) (< i 12)))";
         std::assert_matches!(under(defined, namesake), Err(Open::Unsupported(_)));

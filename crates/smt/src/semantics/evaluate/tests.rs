@@ -287,8 +287,7 @@ fn large_domains_are_decided_by_what_is_found() {
 
 #[test]
 fn what_has_no_semantics_is_said_by_name() {
-    let float = "(fp.isNaN ((_ to_fp 8 24) RNE 1.0))";
-    std::assert_matches!(outcome(float), Err(Open::Unsupported(_)), "{:?}", outcome(float));
+    std::assert_matches!(outcome("(< (sin 1.0) 0.5)"), Err(Open::Unsupported(_)));
 }
 
 #[test]
@@ -414,8 +413,5 @@ fn a_name_is_bound_until_its_let_ends() {
 fn a_reason_names_what_the_value_depends_on() {
     assert_eq!(outcome("(= (ite p z z) 1)"), Err(Open::Silent(Symbol::new("z"))));
     assert_eq!(outcome("(= (f y) z z)"), Err(Open::Silent(Symbol::new("f"))));
-    assert_eq!(
-        outcome("(fp.isNaN ((_ to_fp 8 24) RNE 1.0))"),
-        Err(Open::Unsupported(Symbol::new("fp.isNaN")))
-    );
+    assert_eq!(outcome("(< (sin 1.0) 0.5)"), Err(Open::Unsupported(Symbol::new("sin"))));
 }

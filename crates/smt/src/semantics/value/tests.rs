@@ -92,7 +92,7 @@ fn every_sort_with_values_has_a_default() {
         Some("((as const (Array Int String)) \"\")")
     );
     assert_eq!(shown(Sort::named(Symbol::new("B"))).as_deref(), Some("B!val!0"));
-    assert_eq!(shown(Sort::named(Symbol::new("RoundingMode"))), None);
+    assert_eq!(shown(Sort::named(Symbol::new("RoundingMode"))).as_deref(), Some("RNE"));
     for sort in [Sort::BOOL, Sort::REAL, Sort::array(Sort::BOOL, Sort::INT)] {
         assert_eq!(Value::default_of(sort).map(|value| value.sort()), Some(sort));
     }

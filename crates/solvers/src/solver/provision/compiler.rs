@@ -99,7 +99,7 @@ mod tests {
             "no-such-compiler".to_owned(),
             compiler("clang", "#define __GNUC__ 13\\n#define __clang__ 1\\n"),
             compiler("old", "#define __GNUC__ 11\\n"),
-            compiler("new", "#define __GNUC__ 16\\n"),
+            compiler("new", "#define __GNUC__ 17\\n"),
             compiler("good", "#define __GNUC_MINOR__ 2\\n#define __GNUC__ 14\\n"),
         ];
         let first_of = |names: &[String]| {

@@ -79,9 +79,9 @@ impl Nights {
         let examiner = &Examiner::of(build);
         let interrupt = &Interrupt::new();
 
-        let mut earlier = Earlier::at(std::slice::from_ref(&known), Scope::Confirmed)?;
+        let mut earlier = Earlier::at(std::slice::from_ref(&known), Scope::StillJudged)?;
         let mut store = Store::new(root, examiner.setting());
-        add_known(&mut store, &known, Scope::Confirmed, build.name_build().as_deref())?;
+        add_known(&mut store, &known, Scope::StillJudged, build.name_build().as_deref())?;
         earlier.recheck(&mut store, examiner, interrupt)?;
         let inherited =
             [earlier.list_open_faults()?, earlier.beside_fixed.clone(), earlier.unconfirmed()?];
