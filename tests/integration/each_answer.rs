@@ -205,3 +205,16 @@ fn a_script_means_what_its_solver_reads() {
     has(&folder.read("old.smt2"), &["(set-info :smt-lib-version 2.5)", r"\x07"]);
     has(&folder.run(&format!("regress old.smt2 --target {BAD}")), &["passes 1 of 1"]);
 }
+
+#[test]
+fn an_optimum_that_nobody_can_check_prevents_a_pass() {
+    let front = "(set-option :opt.priority pareto)(declare-const n Int)(assert (< 0 n 4))\
+                 (maximize n)(minimize n)(check-sat)";
+    let folder = Folder::new(front, &[BAD, GOOD]);
+
+    let hunt = format!("hunt --seeds a.smt2 --strategy none --solver {BAD} --fail-on-defect -o h");
+    has(&folder.ends(5, &hunt), &["1 result could not be checked", "Pareto front"]);
+
+    let compare = format!("compare a.smt2 --target {BAD} --reference {GOOD} --fail-on-regression");
+    has(&folder.ends(5, &compare), &["with a model or optimum that could not be checked"]);
+}

@@ -34,7 +34,6 @@ use msf_solvers::solver::answer::Answer;
 use msf_solvers::solver::process::{Interrupt, Scratch};
 use msf_solvers::solver::profile::Profiles;
 use msf_solvers::solver::provision::{Cache, known_profiles};
-use msf_support::number::counted;
 use msf_support::storage::file::remove_folder;
 use record::{Asked, Begun};
 pub(crate) use request::HuntRequest;
@@ -73,9 +72,7 @@ impl Hunted {
 
             let unjudged = tally.scripts.saturating_sub(tally.judged + tally.refused);
             gaps.extend(describe_gap(unjudged as usize, "without enough answers to judge them"));
-            if let unchecked @ 1.. = tally.count_unchecked_models() {
-                gaps.push(format!("{} could not be checked", counted(unchecked, "model")));
-            }
+            gaps.extend(tally.describe_unchecked());
             if *ended != Some(Ended::Seeds) {
                 gaps.push("the hunt reached -n or its budget, so seeds may be left".to_owned());
             }

@@ -2,8 +2,8 @@
 
 use super::run::Run;
 use super::verdict::{Outcome, Pair, Verdict};
-use crate::defects::oracle::commands::list_optimising;
 use crate::defects::oracle::omissions::Adaptation;
+use crate::defects::oracle::optima::list_unread_optima;
 use crate::defects::oracle::prover::Prover;
 use crate::defects::oracle::role::Role;
 use msf_smt::smtlib::script::{Command, Script};
@@ -100,12 +100,6 @@ fn describe_new_refusal(adaptations: &Pair<Adaptation>, runs: &Pair<Run>) -> Opt
 
 /// Whether both solvers satisfy a query with objectives, but one has no optimum to compare.
 fn lacks_optima(query: &Script, runs: &Pair<Run>) -> bool {
-    let has_optima =
-        |run: &Run, number| run.optima.binary_search_by_key(&number, |it| it.query).is_ok();
-
-    list_optimising(query).into_iter().enumerate().any(|(number, is_optimising)| {
-        is_optimising
-            && runs.both().iter().all(|run| run.says_sat(number))
-            && !runs.both().iter().all(|run| has_optima(run, number))
-    })
+    let mut unread = runs.both().into_iter().flat_map(|run| list_unread_optima(query, &run.optima));
+    unread.any(|number| runs.both().iter().all(|run| run.says_sat(number)))
 }

@@ -16,6 +16,7 @@ use crate::defects::oracle::OracleError;
 use crate::defects::oracle::correctness::{Finding, FindingKind, judge, programs};
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::model::without_own_options;
+use crate::defects::oracle::optima::list_unread_optima;
 use crate::defects::oracle::queries::to_query;
 use crate::defects::oracle::testimony::Testimony;
 use msf_solvers::solver::answer::Answer;
@@ -190,7 +191,13 @@ impl Tally {
             *self.models.entry(solver.clone()).or_default() += testimony.count_models();
         }
 
-        if let Some((query, why)) = testimony.list_unchecked_models().next()
+        let unread = list_unread_optima(&case.script, &testimony.optima)
+            .filter(|&query| testimony.says(query, "sat"))
+            .map(|query| (query, "its optimum is missing, inexact, or of a Pareto front"));
+        let unread = Vec::from_iter(unread);
+        self.unchecked_optima += unread.len();
+
+        if let Some((query, why)) = testimony.list_unchecked_models().chain(unread).next()
             && self.unchecked_models.len() < MOST_LISTED
         {
             let place = to_query(query, answers.len());

@@ -249,8 +249,8 @@ impl Outcome {
                 counts.iter().map(|(answer, count)| format!("{count} {answer}")).collect();
             let _ = writeln!(text, "{solver}: {}", counts.join(", "));
         }
-        if let unchecked @ 1.. = tally.count_unchecked_models() {
-            let _ = writeln!(text, "{} could not be checked:", counted(unchecked, "model"));
+        if let Some(unchecked) = tally.describe_unchecked() {
+            let _ = writeln!(text, "{unchecked}:");
             text.extend(tally.unchecked_models.iter().map(|line| format!("  {line}\n")));
         }
         for (known, times) in &tally.known {

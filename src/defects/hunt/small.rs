@@ -93,8 +93,10 @@ pub(super) fn reduce_template(
         Some(known) => Some(known.clone()),
         None if script.tokens() <= FEW_TOKENS => None,
         None => {
+            // One disturbed run must not leave a huge script to the reducer, so each is tried twice.
             let inferred = Template::find_in(script).into_iter();
-            find_holding(&mut inferred.map(|(template, size)| Grown { template, size }))?
+            let twice = inferred.clone().chain(inferred);
+            find_holding(&mut twice.map(|(template, size)| Grown { template, size }))?
         }
     };
     let Some(mut best) = first else { return Ok(None) };
@@ -113,6 +115,7 @@ pub(super) fn reduce_template(
 
 #[cfg(test)]
 mod tests {
+    use std::sync::atomic::{AtomicUsize, Ordering};
     use std::time::Duration;
 
     use super::*;
@@ -147,5 +150,33 @@ mod tests {
         assert_eq!(small(&larger, &original, None), (true, None));
         let (_, note) = small(&larger, &original, spent);
         assert!(note.is_some_and(|note| note.starts_with("only partly reduced")));
+    }
+
+    #[test]
+    fn one_disturbed_run_does_not_lose_the_template() {
+        static RUNS: AtomicUsize = AtomicUsize::new(0);
+        static DISTURBED: AtomicUsize = AtomicUsize::new(0);
+        let disturbed = Scripted::new("fragile", |_| {
+            if RUNS.fetch_add(1, Ordering::Relaxed) < DISTURBED.load(Ordering::Relaxed) {
+                Answer::Timeout
+            } else {
+                Answer::Crash("signal 11".to_owned())
+            }
+        });
+
+        let nested = format!("{}p{}", "(not ".repeat(2000), ")".repeat(2000));
+        let script = Script::read(&format!("(declare-const p Bool)(assert {nested})(check-sat)"));
+        DISTURBED.store(Template::find_in(&script).len(), Ordering::Relaxed);
+
+        let (limit, interrupt) = (Duration::from_secs(1), Interrupt::new());
+        let testimony =
+            Testimony::of(&FRAGILE, &script, limit, &interrupt).expect("nothing is run");
+        let found = Found::made_up(FindingKind::Crash, "fragile", "", &script);
+        let found = Found { testimonies: vec![testimony], ..found };
+        let kept =
+            KeptFinding::of(&found, &[&disturbed], limit, None).expect("its solver is there");
+
+        let grown = reduce_template(&script, None, &kept, &interrupt).expect("no error");
+        assert_eq!(grown.map(|it| it.size), Some(1));
     }
 }

@@ -11,6 +11,7 @@ use crate::defects::excerpts::MOST_LISTED;
 use crate::defects::oracle::correctness::{Finding, FindingKind};
 use crate::defects::oracle::testimony::{ModelCounts, Testimony};
 use msf_smt::smtlib::dialect::Dialect;
+use msf_support::number::counted;
 
 /// How tables call the logic of a script that sets none.
 pub(super) const NO_LOGIC: &str = "none given";
@@ -39,7 +40,9 @@ pub(crate) struct Tally {
     /// The models of each solver's `sat` answers, by who has checked them.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub models: BTreeMap<String, ModelCounts>,
-    /// Why the first unchecked ones are so, a line each.
+    #[serde(default, skip_serializing_if = "num_traits::Zero::is_zero")]
+    pub unchecked_optima: usize,
+    /// Why the first unchecked models and optima are so, a line each.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unchecked_models: Vec<String>,
     /// Seeds by logic and by who takes their first script, options aside.
@@ -156,6 +159,7 @@ impl Tally {
         for (solver, counts) in other.models {
             *self.models.entry(solver).or_default() += counts;
         }
+        self.unchecked_optima += other.unchecked_optima;
         self.unchecked_models.extend(other.unchecked_models);
         self.unchecked_models.truncate(MOST_LISTED);
 
@@ -174,8 +178,13 @@ impl Tally {
         lines.concat()
     }
 
-    pub(crate) fn count_unchecked_models(&self) -> usize {
-        self.models.values().map(|it| it.unchecked).sum()
+    /// Such as "2 models could not be checked"; `None` if all were.
+    pub(crate) fn describe_unchecked(&self) -> Option<String> {
+        let models: usize = self.models.values().map(|it| it.unchecked).sum();
+        let noun = if self.unchecked_optima > 0 { "result" } else { "model" };
+
+        let count = models + self.unchecked_optima;
+        (count > 0).then(|| format!("{} could not be checked", counted(count, noun)))
     }
 
     /// What is left of a budget.

@@ -159,6 +159,18 @@ fn read_list(text: &str, query: usize, priority: Priority) -> Option<Vec<Optimum
     Some(optima)
 }
 
+/// The queries with objectives for which none of these `optima` stands.
+pub(crate) fn list_unread_optima(
+    script: &Script,
+    optima: &[Optimum],
+) -> impl Iterator<Item = usize> {
+    let is_read = move |query: usize| optima.binary_search_by_key(&query, |it| it.query).is_ok();
+    let queries = list_optimising(script).into_iter().enumerate();
+    queries.filter_map(move |(query, is_optimising)| {
+        (is_optimising && !is_read(query)).then_some(query)
+    })
+}
+
 /// The objectives for which both lists have a value, and not the same.
 pub(crate) fn list_other_optima<'a>(
     one: &'a [Optimum],
