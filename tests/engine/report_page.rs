@@ -447,7 +447,7 @@ fn distinct_defects_come_first_reduced_and_what_was_found_is_folded() {
         "<table",
     ];
     assert!(
-        order.array_windows().all(|[one, next]| place(*one) < place(*next)),
+        order.array_windows().all(|[one, next]| place(one) < place(next)),
         "the reduced instance comes first"
     );
     assert!(

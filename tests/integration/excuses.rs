@@ -293,3 +293,16 @@ fn a_safe_build_of_cvc5_has_no_further_safe_mode_in_which_every_script_would_see
     cvc5.executable = folder.path("cvc5");
     assert!(cvc5.in_safe_mode().is_none());
 }
+
+#[test]
+fn a_defect_whose_answer_nobody_verifies_withholds_one_pass() {
+    let story = Story::begin();
+    let unsatisfiable = "(and (= (div x 3) 5) (< x 0))";
+    let limits = "--limit 0.4s --confirm-limit 0.4s";
+
+    story.build("new", &[("(div", "LOOP")]);
+    has(&story.night(5, &[unsatisfiable], limits), &["nobody verifies the answer to defect 001"]);
+
+    story.build("new", &[("(div", "LOOP"), ("str.rev", "LOOP")]);
+    story.night(0, &[unsatisfiable], limits);
+}

@@ -24,6 +24,11 @@ impl<'a> Excuses<'a> {
         standing.find(|it| self.trial.excuses(&it.cause, failure))
     }
 
+    /// Whether an earlier night has reported this defect, and could not verify its answer either.
+    pub(super) fn was_unverified(self, failure: &Failure<'_>) -> bool {
+        self.earlier.unverified.iter().any(|it| self.trial.excuses(it, failure))
+    }
+
     /// Only a finding is known in this way. A store leaves the known slow causes out by itself.
     pub(super) fn find_known(self, failure: &Failure<'_>) -> Option<&'a Identity> {
         self.earlier.list_unfixed_findings().find(|it| self.trial.excuses(it, failure))

@@ -88,7 +88,7 @@ impl Outcome {
         let has_fault = results.both().iter().any(|it| it.fault.is_some());
         match self.verdict {
             Verdict::Opposite => {
-                self.check = self.check.take().or_else(|| self.judge_optima(results))
+                self.check = self.check.take().or_else(|| self.judge_optima(results));
             }
             Verdict::Crash | Verdict::Refused => {}
             // A wrong model of the reference does not show that its answer is wrong.

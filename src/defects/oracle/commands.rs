@@ -80,7 +80,7 @@ pub(crate) fn list_optimising(script: &Script) -> Vec<bool> {
             _ if command.is_other("reset") => (level, of_oldest) = (0, None),
             _ if command.is_optimised() => of_oldest = of_oldest.or(Some(level)),
             _ if command.is_query() => {
-                optimising.push(of_oldest.is_some() && !command.has_tactic())
+                optimising.push(of_oldest.is_some() && !command.has_tactic());
             }
             _ => {}
         }

@@ -44,7 +44,7 @@ impl Optimum {
         let number = self.split().ok().and_then(|(number, _)| number.to_f64());
         match number {
             Some(number) if self.value.len() > LONGEST_EXACT => format!("about {number:.6}"),
-            _ => shortened(&self.value, MOST_IN_LINE).to_string(),
+            _ => shortened(&self.value, MOST_IN_LINE),
         }
     }
 

@@ -55,7 +55,7 @@ pub(super) mod by_query {
     use super::{CheckedModel, ModelVerdict};
 
     #[derive(Serialize, Deserialize)]
-    struct Models {
+    struct Keys {
         model: String,
         verdict: ModelVerdict,
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -64,18 +64,18 @@ pub(super) mod by_query {
 
     pub(crate) fn serialize<S: Serializer>(all: &[CheckedModel], to: S) -> Result<S::Ok, S::Error> {
         let first = all.first().filter(|it| it.query == 0);
-        let models = Models {
+        let keys = Keys {
             model: first.map_or_default(|it| it.text.clone()),
             verdict: first.map_or(ModelVerdict::None, |it| it.verdict.clone()),
             later_models: all[usize::from(first.is_some())..].to_vec(),
         };
-        models.serialize(to)
+        keys.serialize(to)
     }
 
     pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
         from: D,
     ) -> Result<Vec<CheckedModel>, D::Error> {
-        let Models { model, verdict, later_models } = Models::deserialize(from)?;
+        let Keys { model, verdict, later_models } = Keys::deserialize(from)?;
         let first = Some(CheckedModel { query: 0, text: model, verdict });
         Ok(first
             .into_iter()

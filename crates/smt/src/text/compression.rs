@@ -138,7 +138,7 @@ mod tests {
         let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
         gzip.write_all(b"ab").expect("memory");
         let member = gzip.finish().expect("memory");
-        let padded = [&member[..], &member, &[0; 20_000]].concat();
+        let padded = [&member[..], &member, &vec![0; 20_000]].concat();
         assert_eq!(read("a.gz", &padded).as_deref(), Some(&b"abab"[..]));
         assert_eq!(read("a.gz", &[&member[..], b"\0rest"].concat()), None);
 

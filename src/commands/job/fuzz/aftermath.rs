@@ -103,6 +103,8 @@ pub(super) fn recount(
 
         summary.aftermath.excused_in = limited.list_known(&own);
         summary.aftermath.unchecked_fault = night.find_unchecked_fault();
+        summary.aftermath.unverified =
+            news.iter().filter_map(|it| it.newly_unverified.clone()).collect();
         let undecided = limited.find_undecided(&found);
         let doubts = change.into_iter().chain(list_doubts(summary, &store, undecided)).collect();
         conclude(summary, news, doubts, night)
@@ -122,6 +124,12 @@ fn list_doubts(summary: &Summary, store: &Store, undecided: Option<&Defect>) -> 
             let number = &it.number;
             format!(
                 "no solver decides the contradiction of finding {number}, which mark can accept"
+            )
+        }),
+        summary.aftermath.unverified.first().map(|number| {
+            format!(
+                "nobody verifies the answer to defect {number}, so it may be a regression: set up \
+                 a third solver, or mark it"
             )
         }),
         (summary.seeds_left > 0).then(|| {

@@ -54,6 +54,9 @@ pub(in crate::commands::job) struct Earlier {
     pub(super) defects: BTreeMap<String, KnownDefect>,
     /// The findings about their references.
     of_references: BTreeSet<Identity>,
+    /// Their defects whose answer nobody had verified. Each has withheld a pass once.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(in crate::commands::job) unverified: BTreeSet<Identity>,
     /// The folders of their defects and findings, by name.
     #[serde(skip)]
     folders: BTreeMap<String, PathBuf>,
@@ -131,6 +134,12 @@ impl Earlier {
             taken.defects.into_iter().for_each(|(name, defect)| self.add_defect(name, defect));
             self.of_references.extend(taken.of_references);
             self.add_findings_of_run(path, &standing)?;
+
+            self.unverified.extend(taken.unverified);
+            for number in aftermath.into_iter().flat_map(|it| &it.unverified) {
+                let folder = path.join(names::DEFECTS).join(number);
+                self.unverified.extend(Identity::read(&folder).map(|(identity, _)| identity));
+            }
         }
 
         let name = |number: &str| format!("defect {number} of {}", path.display());

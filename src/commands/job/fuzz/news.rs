@@ -49,6 +49,8 @@ pub(super) struct New<'a> {
     /// `None` of a regression.
     pub(super) no_regression: Option<&'static str>,
     pub(super) decision: Option<&'a Decision>,
+    /// Its number, if it would be a regression with a verified answer, and no night has said so.
+    pub(super) newly_unverified: Option<String>,
 }
 
 impl New<'_> {
@@ -63,6 +65,7 @@ impl New<'_> {
             example: None,
             no_regression: None,
             decision: None,
+            newly_unverified: None,
         }
     }
 
@@ -125,22 +128,28 @@ impl<'a> Night<'a> {
             let no_regression = report.why_no_regression(self.reference_label);
             let Report { title, cause, .. } = report;
 
-            let decision = Identity::read(&folder).and_then(|(identity, _)| {
+            let list_scripts = || {
+                let seeds = self.store.list_seeds_of(defect.name.parse().ok()?);
+                let seeds = seeds.map(|it| (defect.best(), it.clone()));
                 let files = [defect.best(), folder.join(SCRIPT)];
-                let list_scripts = || {
-                    let seeds = self.store.list_seeds_of(defect.name.parse().ok()?);
-                    let seeds = seeds.map(|it| (defect.best(), it.clone()));
-                    Some(read_scripts(files)?.into_iter().chain(seeds).collect())
-                };
-                let identity = identity.in_build(self.hearings.build);
-                self.excuses.find_decision(&Failure::new(identity, Harm::Slow, list_scripts))
+                Some(read_scripts(files)?.into_iter().chain(seeds).collect())
+            };
+            let failure = Identity::read(&folder).map(|(identity, _)| {
+                Failure::new(identity.in_build(self.hearings.build), Harm::Slow, list_scripts)
             });
+
+            let decision = failure.as_ref().and_then(|it| self.excuses.find_decision(it));
+            let is_newly_unverified = no_regression == Some(Doubt::Unverified.reason())
+                && decision.is_none()
+                && !failure.as_ref().is_some_and(|it| self.excuses.was_unverified(it));
+
             let why = cause.as_ref().map_or_else(|| "slow".to_owned(), in_brief);
             let new = New {
                 symptom: title.map(|it| plain(&it)),
                 example: cause.as_ref().and_then(|it| Some(it.growth.as_ref()?.example.clone())),
                 no_regression,
                 decision,
+                newly_unverified: is_newly_unverified.then(|| defect.name.clone()),
                 ..New::named(format!("defect {}", defect.name), why, defect.best())
             };
             all.push((cause.map(|it| it.rank), new));

@@ -112,4 +112,7 @@ pub struct Aftermath {
     /// The first suspect on which the target has failed, and which nothing has checked or excused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unchecked_fault: Option<String>,
+    /// The new defects that prevent a pass, because nobody has verified their answers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unverified: Vec<String>,
 }

@@ -70,16 +70,17 @@ impl Datatypes {
         self.0.contains_key(&(sort.expression().name, name))
     }
 
-    /// The place of a selector's field in a value; `None` inside if another constructor has it.
-    fn find_field(&self, value: &Constructed, selector: Symbol) -> Option<Option<usize>> {
+    /// The place of a selector's field in a value, which is open if another constructor has it.
+    /// `None` if the name is no selector of this datatype.
+    fn find_field(&self, value: &Constructed, selector: Symbol) -> Option<Result<usize, Open>> {
         let own = self.find_selectors(value.sort, value.constructor)?;
         if let Some(place) = own.iter().position(|&it| it == selector) {
-            return Some(Some(place));
+            return Some(Ok(place));
         }
 
         let datatype = value.sort.expression().name;
         let mut all = self.0.iter().filter(|((of, _), _)| *of == datatype).flat_map(|it| it.1);
-        all.any(|selectors| selectors.contains(&selector)).then_some(None)
+        all.any(|selectors| selectors.contains(&selector)).then_some(Err(Open::Free))
     }
 
     /// The value of a constructor, selector or tester with a result of this sort; `None` if the name
@@ -99,7 +100,7 @@ impl Datatypes {
             _ => return None,
         };
         match self.find_field(value, name) {
-            Some(place) => Some(place.map(|it| value.fields[it].clone()).ok_or(Open::Free)),
+            Some(place) => Some(place.map(|it| value.fields[it].clone())),
             None => self.test(value, Symbol::new(name.as_str().strip_prefix("is-")?)),
         }
     }
@@ -123,7 +124,7 @@ impl Datatypes {
             ("is", [Ok(Value::Constructed(value))]) => self.test(value, name),
             ("update" | "update-field", [Ok(Value::Constructed(value)), Ok(new)]) => {
                 let mut fields = value.fields.clone();
-                if let Some(place) = self.find_field(value, name)? {
+                if let Ok(place) = self.find_field(value, name)? {
                     fields[place] = new.clone();
                 }
                 Some(construct(value.sort, value.constructor, fields))
