@@ -218,3 +218,15 @@ fn an_optimum_that_nobody_can_check_prevents_a_pass() {
     let compare = format!("compare a.smt2 --target {BAD} --reference {GOOD} --fail-on-regression");
     has(&folder.ends(5, &compare), &["with a model or optimum that could not be checked"]);
 }
+
+#[test]
+fn an_exported_test_of_a_wrong_optimum_expects_the_right_one() {
+    let folder = Folder::new(APPROACHED, &["z3@4.16.0", BAD, CVC5]);
+
+    let said =
+        folder.run(&format!("export a.smt2 --format z3 --target z3@4.16.0 --reference {BAD} -o t"));
+    assert!(!said.contains("guards nothing"), "{said}");
+
+    let test = said.lines().find_map(|it| it.split_once(".smt2: ")).expect("a test").0;
+    has(&folder.read(&format!("{test}.expected.out")), &["(objectives", "epsilon"]);
+}

@@ -21,17 +21,26 @@ pub(crate) fn by_store(
         let Ok(culprit) = culprit else { continue };
         let file = std::path::absolute(&test.file)?;
         if let Some(home) = store_above(&file) {
-            all.entry(home.to_owned()).or_default().insert(read(&test.file)?, culprit.clone());
+            let script = without_dialect(&read(&test.file)?).to_owned();
+            all.entry(home.to_owned()).or_default().insert(script, culprit.clone());
         }
     }
     Ok(all)
+}
+
+/// A file of format 8 or earlier lacks the line that names its dialect.
+fn without_dialect(script: &str) -> &str {
+    let rest =
+        script.strip_prefix("(set-info :smt-lib-version ").and_then(|it| it.split_once('\n'));
+    rest.map_or(script, |(_, rest)| rest)
 }
 
 /// Notes the culprits that tell the store something new.
 pub(crate) fn note(store: &mut Store, culprits: &Culprits) {
     for id in 0..store.entries().len() {
         let entry = &store.entries()[id];
-        let Some(culprit) = culprits.get(&entry.example_text(store.setting())) else { continue };
+        let text = entry.example_text(store.setting());
+        let Some(culprit) = culprits.get(without_dialect(&text)) else { continue };
         // A commit says more than a release.
         let is_better =
             |old: &Culprit| old != culprit && culprit.subject.is_some() >= old.subject.is_some();

@@ -12,6 +12,7 @@ use crate::defects::oracle::commands::further_commands;
 use crate::defects::oracle::each_query::AnswerCheck;
 use crate::defects::oracle::judge::Judge;
 use crate::defects::oracle::judge::thresholds::MUCH_MEMORY;
+use crate::defects::oracle::optima::ask_for_optima;
 use crate::defects::oracle::prover::{InstalledProver, Prover};
 use msf_smt::anonymous::{Renaming, Values, find_needed_values};
 use msf_smt::smtlib::canonical::canonical_hash;
@@ -70,9 +71,9 @@ impl Fitting<'_> {
         let script = slow.clone().unwrap_or_else(|| self.test.queries_alone().into_owned());
         let Some((mut fitted, passing)) = self.fit_renamed(&script)? else { return Ok(None) };
         if passing == Passing::Both
-            && let Some(larger) = self.fit_larger(&script)?
+            && let Some(guarding) = self.fit_harder(&script)?
         {
-            fitted = larger;
+            fitted = guarding;
         }
 
         let is_untried = self.good.is_none() || self.bad.is_none();
@@ -83,8 +84,17 @@ impl Fitting<'_> {
         Ok(Some(fitted))
     }
 
-    /// A time that grows with size may still be within a suite's patience.
-    fn fit_larger(&self, script: &Script) -> anyhow::Result<Option<Fitted>> {
+    /// A test that guards, for a script that both versions pass. A wrong optimum shows only if it is
+    /// printed, and a time that grows with size may still be within a suite's patience.
+    fn fit_harder(&self, script: &Script) -> anyhow::Result<Option<Fitted>> {
+        let mut asking = script.clone();
+        ask_for_optima(&mut asking);
+        if asking != *script
+            && let Some((guarding, Passing::OnlyGood)) = self.fit_renamed(&asking)?
+        {
+            return Ok(Some(guarding));
+        }
+
         for larger in enlarge(script) {
             match self.fit_renamed(&larger)? {
                 Some((_, Passing::Both)) => {}
@@ -160,8 +170,10 @@ impl Fitting<'_> {
         }
 
         let good_run = match self.good {
-            Some(good) => self.fit_to_good(&mut fitted, good)?,
-            None => None,
+            Some(good) if self.may_print_optima(good, script)? => {
+                self.fit_to_good(&mut fitted, good)?
+            }
+            _ => None,
         };
         let mut bad_run = self.run_bad(&fitted.test)?;
 
@@ -181,6 +193,16 @@ impl Fitting<'_> {
             fitted.warnings.extend(describe_weakness(&fitted.test, bad.name(), &trial));
         }
         Ok((fitted, passing))
+    }
+
+    /// Whether a test may expect the optima that the good version prints: no check refutes them.
+    fn may_print_optima(&self, good: &InstalledProver, script: &Script) -> anyhow::Result<bool> {
+        if !script.commands.iter().any(|it| it.is_other("get-objectives")) {
+            return Ok(true);
+        }
+
+        let answers = &self.answers[..script.queries().count()];
+        Ok(self.check.check_results(good, script, answers)?.wrong_optimum.is_none())
     }
 
     /// The script up to a command beside the queries on which the bad version is slow. Only the
@@ -212,7 +234,9 @@ impl Fitting<'_> {
 
     /// Whether it comes from a finding that may be an invalid model.
     fn is_of_model(&self) -> bool {
-        self.test.checks_model && self.test.found_in.is_some() && self.answers == [Answer::Sat]
+        self.test.checks_model
+            && self.test.found_in.is_some()
+            && self.answers.contains(&Answer::Sat)
     }
 
     /// Makes the good version pass, and limits the work. Returns its run if it passes.

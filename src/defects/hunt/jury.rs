@@ -131,6 +131,12 @@ impl<'a> Jury<'a> {
             Fact::Reported(report) if report.defect.unfinished => {
                 return Ok(unchanged(report.progress));
             }
+            // Its new note would call a partly reduced script not reduced.
+            Fact::Reported(report)
+                if report.progress.is_some() && report.defect.bytes >= earlier.defect.bytes =>
+            {
+                return Ok(unchanged(report.progress));
+            }
             Fact::Reported(report) => report,
             fact => return Ok(fact),
         };
