@@ -22,6 +22,7 @@ pub(crate) mod caveats;
 pub(crate) mod profile;
 pub(crate) mod machine;
 pub(crate) mod worth;
+mod model_keys;
 pub(crate) mod testimony;
 pub(crate) mod verification;
 pub(crate) mod support;

@@ -42,7 +42,7 @@ pub(crate) struct Testimony {
     /// `unknown`.
     pub answers: Vec<String>,
     /// One for each `sat`, in order.
-    #[serde(flatten, with = "super::worth::by_query")]
+    #[serde(flatten, with = "super::model_keys")]
     pub models: Vec<CheckedModel>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub optima: Vec<Optimum>,
