@@ -29,12 +29,12 @@ const SYMBOLS: [(char, &str); 24] = [
 ];
 
 /// The further commands that math may have. Others could read or write files.
-const COMMANDS: &str = "frac tfrac sqrt binom sum prod int log ln exp min max lim sup inf sin cos \
+const COMMANDS: &str = "frac sqrt sum prod int log ln exp min max lim sup inf sin cos \
     tan cdot cdots ldots dots div mp leq geq neq ll gg sim simeq equiv propto in notin subset \
     subseteq cup cap setminus emptyset land lor neg wedge vee forall exists mid circ star ast \
     dagger prime partial nabla ell rightarrow leftarrow Rightarrow leftrightarrow uparrow \
     downarrow langle rangle lfloor rfloor lceil rceil bar hat tilde vec dot overline mathrm \
-    mathit mathbf mathsf mathtt mathcal text textrm quad zeta iota kappa nu xi upsilon chi psi \
+    mathit mathbf mathsf mathtt mathcal textrm quad zeta iota kappa nu xi upsilon chi psi \
     varepsilon varphi vartheta Gamma Theta Lambda Xi Pi Sigma Phi Psi Omega";
 
 /// Whether LaTeX sets this text as math, and does nothing else.
