@@ -383,12 +383,11 @@ fn is_answered(referred: Option<&Result<Referred, EvaluateError>>) -> bool {
 
 /// A record has one answer of each solver. If they contradict each other on any query, it has those.
 fn show_contradiction(target: &mut TargetRun, reference: &mut Timed, answers: &[Answer]) {
-    let has_ended = |it: &Timed| it.answer.is_solved() || it.answer.gives_up();
     let mut pairs = target.answers.iter().zip(answers);
 
     if let Some((ours, theirs)) = pairs.find(|(a, b)| a.is_solved() && b.is_solved() && a != b)
-        && has_ended(&target.timed)
-        && has_ended(reference)
+        && target.timed.answer.is_given()
+        && reference.answer.is_given()
     {
         target.timed.answer = ours.clone();
         reference.answer = theirs.clone();

@@ -45,7 +45,7 @@ impl Query<'_> {
     pub(super) fn try_change(&self, changed: &Script) -> Result<Option<Trial>, OracleError> {
         let before = self.run_unchanged()?;
         let run = self.judge.run(self.target, changed, self.quick_limit)?;
-        let has_ended = run.is_solved() || run.timed.answer.gives_up();
+        let has_ended = run.timed.answer.is_given();
         if !has_ended && !run.has_run_out() {
             return Ok(None);
         }
@@ -67,7 +67,7 @@ pub(super) struct Trial {
 impl fmt::Display for Trial {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Timed { answer, cpu_seconds, .. } = &self.timed;
-        if answer.is_solved() || answer.gives_up() {
+        if answer.is_given() {
             write!(f, "the target says {} after {cpu_seconds:.2} s", answer.name())
         } else {
             write!(f, "the target has no answer after {cpu_seconds:.2} s")

@@ -173,9 +173,8 @@ impl Test {
             let question = Question::new(&single, limit / (4 * answers.len() as u32));
             ModelSearch.ask(&question, interrupt).map(|reply| reply.timed.answer.is_solved())
         };
-        let is_judged = self.checks_model
-            && !has_option_of_meaning(script)
-            && !lists_optima(script, solver.name());
+        let checks_results = self.checks_model && !has_option_of_meaning(script);
+        let is_judged = checks_results && !lists_optima(script, solver.name());
         // A defect's reference has decided all its queries.
         let is_warm_up_open = self.found_in.is_none()
             && answers.first().is_some_and(Answer::gives_up)
@@ -221,7 +220,7 @@ impl Test {
             let detail = if is_done { "done".to_owned() } else { run.timed.answer.to_string() };
             return ended(if is_done { Outcome::Pass } else { Outcome::Error }, detail);
         }
-        if self.checks_model && !has_option_of_meaning(script) {
+        if checks_results {
             let check = AnswerCheck { provers: &[], limit, interrupt };
             if let Some(fault) = check.check_results(solver, script, &answers)?.fault {
                 return wrong(fault);

@@ -188,7 +188,7 @@ impl Tally {
     }
 
     /// What is left of a budget.
-    pub(super) fn left_of(&self, budget: Option<Duration>) -> Option<Duration> {
+    pub(crate) fn left_of(&self, budget: Option<Duration>) -> Option<Duration> {
         budget.map(|budget| budget.saturating_sub(self.spent()))
     }
 

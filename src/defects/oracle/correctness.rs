@@ -129,6 +129,13 @@ impl Finding {
         Finding { kind, solvers: vec![solver.to_owned()], because, evidence }
     }
 
+    /// A wrong `unsat`. `place` names the query, if the script has several.
+    pub(super) fn wrong_unsat(solver: &str, place: &str, proof: &str, model: &str) -> Self {
+        let does = format!("answers unsat{place}, but {proof}");
+        let evidence = model.lines().map(str::to_owned).collect();
+        Finding::new(FindingKind::RefutationUnsoundness, solver, &does, evidence)
+    }
+
     /// The solvers that it is about, without their options, each once.
     pub(crate) fn programs(&self) -> Vec<String> {
         programs(&self.solvers)
@@ -265,9 +272,7 @@ impl Evidence<'_> {
             ),
         };
 
-        let does = format!("answers unsat{place}, but {proof}");
-        let evidence = model.lines().map(str::to_owned).collect();
-        Some(Finding::new(FindingKind::RefutationUnsoundness, &testimony.solver, &does, evidence))
+        Some(Finding::wrong_unsat(&testimony.solver, &place, &proof, model))
     }
 
     /// A wrong model that another solver's `unsat` opposes comes before the others.

@@ -171,9 +171,8 @@ fn wrong_unsat(
     why: &str,
     model: &str,
 ) -> Finding {
-    let does = format!("answers unsat{}, but {why}", to_query(query, script.queries().count()));
-    let evidence = model.lines().map(str::to_owned).collect();
-    Finding::new(FindingKind::RefutationUnsoundness, &wrong.solver, &does, evidence)
+    let place = to_query(query, script.queries().count());
+    Finding::wrong_unsat(&wrong.solver, &place, why, model)
 }
 
 /// Whether a model of the query holds, or shows that its solver is wrong.

@@ -250,7 +250,7 @@ impl Testimony {
         // A run that ends well but has lost a `sat` has not checked that model.
         let answers =
             spread(script.queries().count(), checked.output.lines(), &checked.timed.answer);
-        let has_ended = checked.timed.answer.is_solved() || checked.timed.answer.gives_up();
+        let has_ended = checked.timed.answer.is_given();
         let lacks_model =
             has_ended && self.models.iter().any(|it| answers.get(it.query) != Some(&Answer::Sat));
 
@@ -376,7 +376,7 @@ impl Testimony {
         // The solver's own check ends at the first model that it refutes.
         let checked_before = match &self.own_check {
             Some(Answer::InvalidModel(_)) => self.refuted_query + 1,
-            Some(answer) if answer.is_solved() || answer.gives_up() => usize::MAX,
+            Some(answer) if answer.is_given() => usize::MAX,
             _ => 0,
         };
 

@@ -91,6 +91,10 @@ struct Bound {
 }
 
 impl Bound {
+    fn equalling(number: BigRational) -> Self {
+        Bound { side: Ordering::Equal, is_strict: false, number }
+    }
+
     /// The values that beat an optimum; `None` if it is infinite.
     fn beating(claimed: &Optimum, side: Ordering) -> Option<Self> {
         let (number, offset) = claimed.split().ok()?;
@@ -169,21 +173,18 @@ impl Problem {
     /// Whether the solver's model, which holds, has another value than its optimum.
     fn is_missed_by(&self, said: &Testimony, claimed: &Optimum, dialect: Dialect) -> bool {
         let Ok((number, Ordering::Equal)) = claimed.split() else { return false };
-        let bound = Bound { side: Ordering::Equal, is_strict: false, number };
-        let Some((script, _)) = self.ask(claimed.place, Some(bound)) else { return false };
 
         said.holds(claimed.query)
-            && matches!(
-                verdict(said.model(claimed.query), &script, dialect),
-                ModelVerdict::Refuted(_)
-            )
+            && self.ask(claimed.place, Some(Bound::equalling(number))).is_some_and(|(script, _)| {
+                let model = said.model(claimed.query);
+                matches!(verdict(model, &script, dialect), ModelVerdict::Refuted(_))
+            })
     }
 
     /// Under the lexicographic order, the later objectives keep this one at its optimum.
     fn fix(&mut self, optimum: &Optimum) -> Option<()> {
         let (number, _) = optimum.split().ok()?;
-        let bound = Bound { side: Ordering::Equal, is_strict: false, number };
-        self.script = self.restrict(optimum.place, &bound)?;
+        self.script = self.restrict(optimum.place, &Bound::equalling(number))?;
         Some(())
     }
 }

@@ -206,6 +206,11 @@ impl Session {
         }
     }
 
+    /// Whether a user gave this very script: we have neither bred it nor cut it out of another.
+    fn is_users_input(&self, entry: &Entry) -> bool {
+        self.has_users_scripts && entry.found.bred_as.is_none() && entry.found.part_of.is_none()
+    }
+
     /// Checks the models and optima of a user's script, unless its only query is the slow one.
     fn check_results(
         &self,
@@ -215,9 +220,9 @@ impl Session {
     ) -> Result<(), OracleError> {
         let found = &entry.found;
         let script = &found.script.0;
-        let is_input = self.has_users_scripts && found.bred_as.is_none() && found.part_of.is_none();
         let may_have_sat = matches!(fact, Fact::Dismissed(_)) || script.queries().nth(1).is_some();
-        if !is_input || !may_have_sat || found.is_known() || work.limit.is_some() {
+        if !self.is_users_input(entry) || !may_have_sat || found.is_known() || work.limit.is_some()
+        {
             return Ok(());
         }
 

@@ -120,9 +120,8 @@ pub(super) fn run(
         answer
     };
 
-    let has_ended = answer.is_solved() || answer.gives_up();
     let models = match &asking {
-        Some(asking) if has_ended => {
+        Some(asking) if answer.is_given() => {
             check_models(asking, &responses, target.profile.dialect, evaluate::Limits::SMALL)
         }
         _ => Vec::new(),

@@ -124,6 +124,8 @@ struct Parser<'a> {
     keeps_to_reals: OnceCell<bool>,
     /// The script declares sorts, which may have the names of built-in ones.
     has_sorts: bool,
+    /// The script declares sort parameters, so a declaration may need a second reading.
+    has_sort_parameters: bool,
     /// Terms that are open, outermost first.
     frames: Vec<Frame>,
     /// Finished arguments of the open terms.

@@ -264,6 +264,11 @@ impl Answer {
         matches!(self, Answer::Unknown(_)) && !self.is_cut()
     }
 
+    /// Whether the solver itself has said `sat`, `unsat` or `unknown`.
+    pub fn is_given(&self) -> bool {
+        self.is_solved() || self.gives_up()
+    }
+
     /// Whether the solver does not take the script at all, so that its time means nothing.
     pub fn is_refusal(&self) -> bool {
         matches!(self, Answer::Rejected(_) | Answer::Unsupported(_))

@@ -80,7 +80,7 @@ impl<'a> Keeping<'a> {
 
         for (report, waiting) in paused.iter().zip((1..=paused.len() as u32).rev()) {
             let one_in = if is_last { waiting } else { REDUCTION_ONE_IN };
-            let left = self.hunt.args.budget.map(|budget| budget.saturating_sub(tally.spent()));
+            let left = tally.left_of(self.hunt.args.budget);
             if left != Some(Duration::ZERO) {
                 let share = left.map(|left| left / one_in);
                 self.decide(tally, share, |jury| jury.resume(report).map(Some))?;

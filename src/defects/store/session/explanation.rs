@@ -43,7 +43,7 @@ impl Session {
         }
 
         let found = &entry.found;
-        if self.has_users_scripts && found.bred_as.is_none() && found.part_of.is_none() {
+        if self.is_users_input(entry) {
             let limit = self.thresholds(work).limit;
             let query = Query {
                 script: &found.script.0,

@@ -71,6 +71,7 @@ impl Parser<'_> {
     pub(super) fn declare_sort_parameter(&mut self) -> Parsed<()> {
         let name = Symbol::new(self.symbol("the name of the sort parameter")?);
         self.has_sorts = true;
+        self.has_sort_parameters = true;
         self.scope.set_sort(name, SortMeaning::Parameter);
         Ok(())
     }
@@ -81,7 +82,7 @@ impl Parser<'_> {
         start: usize,
         is_constant: bool,
     ) -> Parsed<Option<Function>> {
-        if !self.has_sorts || is_constant {
+        if !self.has_sort_parameters || is_constant {
             return Ok(None);
         }
 
